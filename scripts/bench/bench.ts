@@ -8,7 +8,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
-import { settleCollector } from "../../src/cli/proglog-node/gc-tuning.js";
+import { configureGc } from "../../src/cli/proglog-node/gc-tuning.js";
 import { tryAge } from "./age/try-age.js";
 import { compareClients } from "./clients/compare-clients.js";
 import { measureCloud } from "./cloud/measure-cloud.js";
@@ -104,7 +104,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
 }
 
 async function main(): Promise<void> {
-  settleCollector();
+  configureGc();
   // The servers are ended by handlers of "exit", which a signal would skip.
   process.once("SIGTERM", () => process.exit(143));
   const options = readOptions();

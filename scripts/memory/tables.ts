@@ -1,5 +1,5 @@
 /** Fills the cluster's tables, with the longest names that they allow. */
-import { togetherMax } from "../../src/common/api/append-terms.js";
+import { perMessageMax } from "../../src/common/api/append-terms.js";
 import { encodeRecords } from "../../src/common/record.js";
 import { appendCountMax, keyCountMax, producerCountMax } from "../../src/machine/producers.js";
 import { queueCountMax } from "../../src/machine/queues/queue-table.js";
@@ -46,13 +46,13 @@ const producers: Fill = async ({ stage }) => {
   ];
   for (let sequence = 1; sequence <= appendCountMax; sequence += 1) {
     const batches = ids.map((producerId) => ({ records: oneRecord, producerId, sequence }));
-    const { count } = togetherMax;
+    const { count } = perMessageMax;
     await stage.produce(...times(Math.ceil(ids.length / count), () => batches.splice(0, count)));
   }
 };
 
 const keys: Fill = async ({ stage }) => {
-  const { count } = togetherMax;
+  const { count } = perMessageMax;
   let made = 0;
   const batch = () => ({ records: oneRecord, idempotencyKey: String((made += 1)) });
   while (made < keyCountMax) await stage.produce(...times(16, () => times(count, batch)));

@@ -7,7 +7,7 @@
  */
 import { connect } from "node:net";
 
-import type { Standing } from "../client/core/cluster-rules.js";
+import type { KnownCluster } from "../client/core/cluster-rules.js";
 import { Channels } from "../client/grpc/channel.js";
 import type { LeaderHint } from "../common/errors.js";
 import { systemBudget, systemClock, systemRandom } from "../common/system.js";
@@ -72,7 +72,7 @@ export async function startGateway(
   history.onEvent(logEvents(logger));
   let formerClosed: Promise<unknown> = Promise.resolve();
   // Nothing that the gateway knows about one cluster is true of another, so it starts over.
-  const onReplaced = (standing: Standing): void => {
+  const onReplaced = (standing: KnownCluster): void => {
     formerClosed = Promise.all([formerClosed, served.close()]);
     served = serveCluster(parts, standing);
     http.switchTo(served.services);
@@ -144,11 +144,11 @@ interface ServingParts extends Pick<Security, "credentials" | "accessFacts"> {
   readonly logger: Logger;
   readonly history: MembershipHistory;
   readonly isTraced: boolean;
-  readonly onReplaced: (standing: Standing) => void;
+  readonly onReplaced: (standing: KnownCluster) => void;
 }
 
 /** Makes the parts of a gateway that belong to one cluster. */
-function serveCluster(parts: ServingParts, standing?: Standing) {
+function serveCluster(parts: ServingParts, standing?: KnownCluster) {
   const { options, logger, credentials, accessFacts, history, isTraced, onReplaced } = parts;
   const { nodeName, join, requestTimeoutMs } = options;
   const clock = systemClock;

@@ -30,9 +30,9 @@ import type { Replica } from "../replica/replica.js";
 import { LogTrims } from "../replica/retention/log-trims.js";
 import { Retention } from "../replica/retention/retention.js";
 import type { SnapshotSource } from "../replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiving } from "../replica/snapshot/snapshot-receiving.js";
-import { SnapshotSending } from "../replica/snapshot/snapshot-sending.js";
-import type { Introduction, Transport } from "../replica/transport.js";
+import { SnapshotReceiver } from "../replica/snapshot/snapshot-receiving.js";
+import { SnapshotSender } from "../replica/snapshot/snapshot-sending.js";
+import type { NodeInfo, Transport } from "../replica/transport.js";
 import type { ReplicaObserver } from "../replica/watch/observer.js";
 import type { MembershipEventType } from "../service/api.js";
 import { bucketLimits } from "../service/bucket/limits.js";
@@ -45,8 +45,8 @@ import { MembershipHistory } from "../service/cluster/membership-history.js";
 import { MembershipWatch, nodeView } from "../service/cluster/membership-watch.js";
 import { RoundTrips } from "../service/cluster/round-trips.js";
 import { SharedOptions } from "../service/cluster/shared-options.js";
-import { VoteNotes } from "../service/cluster/vote-notes.js";
-import { Comparing } from "../service/comparing/comparing.js";
+import { VoteRefusals } from "../service/cluster/vote-notes.js";
+import { ConsistencyCheck } from "../service/comparing/comparing.js";
 import type { Difference } from "../service/comparing/difference.js";
 import { loadOutvoted } from "../service/comparing/outvoted-file.js";
 import { Cursors } from "../service/cursors/cursors.js";
@@ -132,7 +132,7 @@ export interface NodeObserver extends ReplicaObserver {
 export interface NodeCoreParts {
   readonly directory: NodeDirectory;
   /** How the node introduces itself to others. */
-  readonly self: Introduction;
+  readonly self: NodeInfo;
   readonly transport: Transport;
   readonly peers: PeerCalls;
   readonly snapshots: SnapshotSource;
@@ -196,7 +196,7 @@ export const peerMessageBytesMax = appendBytesMax({ maxRecordBytes: recordBytesL
 
 /** What `NodeCore.open` has made or read beside the replica. */
 interface Opened extends Pick<NodeCore, "roundTrips" | "bucket"> {
-  readonly votes: VoteNotes;
+  readonly votes: VoteRefusals;
   readonly outvoted: Difference | undefined;
 }
 
@@ -227,7 +227,7 @@ export class NodeCore {
   readonly bucket: NodeBucket;
   readonly tickets: Tickets;
   readonly catchUp: CatchUp;
-  readonly comparing: Comparing;
+  readonly comparing: ConsistencyCheck;
   readonly cluster: Cluster;
   /** Runs an operation here, or relays it to the leader. */
   readonly call: Call<Context>;
@@ -236,7 +236,7 @@ export class NodeCore {
   /** The option `maxRecordBytes`. */
   readonly recordBytesMax: number;
   /** Sends snapshots to peers. */
-  readonly snapshots: SnapshotSending;
+  readonly snapshots: SnapshotSender;
   /** The members, the time at which each got its role, and the latest membership events. */
   readonly history: MembershipHistory;
   readonly roundTrips: RoundTrips;
@@ -245,7 +245,7 @@ export class NodeCore {
   readonly #leaderZone: LeaderZone;
   readonly #watch: MembershipWatch;
   #repair: SegmentRepair | undefined;
-  #receiving: SnapshotReceiving | undefined;
+  #receiving: SnapshotReceiver | undefined;
   #scrub: Scrub | undefined;
   #trims: LogTrims | undefined;
   #compression: Compression | undefined;
@@ -256,7 +256,7 @@ export class NodeCore {
 
   /** Opens the node's data without starting anything. @throws DamageError, DiskError */
   static async open(parts: NodeCoreParts): Promise<NodeCore> {
-    const votes = new VoteNotes(parts.clock);
+    const votes = new VoteRefusals(parts.clock);
     const roundTrips = new RoundTrips(parts.clock);
     const transport = roundTrips.over(votes.over(parts.transport));
     const bucket = openNodeBucket(parts);
@@ -465,11 +465,11 @@ export class NodeCore {
     });
   }
 
-  #openComparing(outvoted: Difference | undefined): Comparing {
+  #openComparing(outvoted: Difference | undefined): ConsistencyCheck {
     const { replica, catchUp } = this;
     const { signal } = this.#stopping;
     const intervalMs = this.#parts.limits?.compareMs ?? compareMs;
-    return new Comparing({ ...this.#parts, replica, catchUp, signal, intervalMs, outvoted });
+    return new ConsistencyCheck({ ...this.#parts, replica, catchUp, signal, intervalMs, outvoted });
   }
 
   /** Undefined if the scrub is off. */
@@ -484,7 +484,7 @@ export class NodeCore {
     return limitsOf({ ...this.#parts, replica, groups, progressBytes: queues.progressBytes });
   }
 
-  #openCluster(votes: VoteNotes): Cluster {
+  #openCluster(votes: VoteRefusals): Cluster {
     const { peers, transport, clock, self, options, resolve } = this.#parts;
     const { replica } = this;
     const expiredBelow = (log: number): number | undefined => this.#trims?.heldBack.get(log);
@@ -545,9 +545,9 @@ export class NodeCore {
     });
   }
 
-  #snapshotSending(): SnapshotSending {
+  #snapshotSending(): SnapshotSender {
     const { clock, logger, observer, options } = this.#parts;
-    return new SnapshotSending({
+    return new SnapshotSender({
       clock,
       logger,
       read: (request) => this.replica.snapshot(request),
@@ -561,10 +561,10 @@ export class NodeCore {
     });
   }
 
-  #snapshotReceiving(): SnapshotReceiving {
+  #snapshotReceiving(): SnapshotReceiver {
     const { directory, snapshots, self, clock, logger, observer } = this.#parts;
     const { replica } = this;
-    return new SnapshotReceiving({
+    return new SnapshotReceiver({
       clock,
       logger,
       disk: directory.disk,

@@ -19,7 +19,7 @@ import { LoopLoad } from "../observability/loop-load.js";
 import { Metrics } from "../observability/metrics.js";
 import type { KafkaReading } from "../observability/metrics.js";
 import type { Tracer } from "../observability/tracing.js";
-import type { Introduction } from "../replica/transport.js";
+import type { NodeInfo } from "../replica/transport.js";
 import { rpcConnectionsMax } from "../rpc/options.js";
 import { GrpcPeerCalls } from "../rpc/peer/peer-calls.js";
 import { PeerTransport } from "../rpc/peer/peer-transport.js";
@@ -33,7 +33,7 @@ import { leaderEpochOf, onLeaderLost } from "../service/leader.js";
 import { ClusterBackups } from "../service/logs/cluster-backups.js";
 import { announcedOptions } from "../service/cluster/shared-options.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
-import { LevelCheckpointStore } from "../storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../storage/checkpoint/level-checkpoint.js";
 import { openLogsMax } from "../storage/commit-log/commit-logs.js";
 import { compressInPool } from "../storage/commit-log/compressed-file.js";
 import type { Explanation } from "../service/explain/types.js";
@@ -57,7 +57,7 @@ import { httpOptions } from "./options/gateway-options.js";
 import { memoryFor, rpcMemoryOf } from "./options/memory.js";
 import type { NodeOptions } from "./options/options.js";
 import { replaceDamaged } from "./replacement.js";
-import { denialIn } from "./owners.js";
+import { explainDeniedFile } from "./owners.js";
 import type { RunningNode } from "./running-node.js";
 import { openSecurity, watchCertificate } from "./security.js";
 import type { Security } from "./security.js";
@@ -129,7 +129,7 @@ const givingUp =
 
 /** Says in one line why a node with this data directory didn't start. */
 export function startError(error: unknown, directory: string): StartError {
-  const denial = denialIn(directory, error);
+  const denial = explainDeniedFile(directory, error);
   if (denial !== undefined) return new StartError(denial, { cause: error });
   if (isOutOfFiles(error)) return new StartError(outOfFilesText, { cause: error });
   if (error instanceof StartError) return error;
@@ -184,7 +184,7 @@ class Node implements StartedNode {
   readonly #stopping = new AbortController();
   readonly #security: Security;
   #directory: NodeDirectory | undefined;
-  #self: Introduction = { id: "", name: "", rpcAddr: "", httpAddr: "" };
+  #self: NodeInfo = { id: "", name: "", rpcAddr: "", httpAddr: "" };
   #core: NodeCore | undefined;
   #servers: Servers | undefined;
   #hasFailed = false;
@@ -340,7 +340,10 @@ class Node implements StartedNode {
     const directory = await NodeDirectory.open({
       disk: this.#disk,
       openCheckpoints: async () =>
-        LevelCheckpointStore.open(join(this.#disk.rootDirectory, "checkpoint"), this.#ports.clock),
+        LevelDbCheckpointStore.open(
+          join(this.#disk.rootDirectory, "checkpoint"),
+          this.#ports.clock,
+        ),
       random: this.#ports.random,
       isFounding: this.#options.bootstrap,
     });
@@ -399,7 +402,7 @@ class Node implements StartedNode {
   }
 
   /** How others know this node, apart from its id. */
-  async #introduction(): Promise<Omit<Introduction, "id">> {
+  async #introduction(): Promise<Omit<NodeInfo, "id">> {
     const { http, rpc, kafka } = await this.#addresses();
     const { nodeName, tag, advertiseHttpAddr, advertiseRpcAddr, advertiseKafkaAddr } =
       this.#options;

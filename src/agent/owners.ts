@@ -28,14 +28,14 @@ export function missingPaths(path: string): string[] {
 }
 
 /** Who should get what root writes at a path: its owner, or that of the nearest directory. */
-export function heirOf(path: string): Owner | undefined {
+export function intendedOwnerOf(path: string): Owner | undefined {
   if (process.geteuid?.() !== 0) return undefined;
   const outermost = missingPaths(resolve(path)).at(-1);
   return statSync(outermost === undefined ? path : dirname(outermost));
 }
 
 /** Hands over one of root's files. A file with a second name may be anybody's, so it stays. */
-export function handOver(path: string, heir: Owner | undefined): void {
+export function transferOwnership(path: string, heir: Owner | undefined): void {
   if (heir === undefined) return;
   try {
     const found = lstatSync(path);
@@ -47,17 +47,17 @@ export function handOver(path: string, heir: Owner | undefined): void {
 }
 
 /** Runs work on a data directory. Even if it fails, the node's user then owns what root wrote. */
-export async function keepingOwner<T>(directory: string, work: () => Promise<T>): Promise<T> {
+export async function preservingOwner<T>(directory: string, work: () => Promise<T>): Promise<T> {
   // The top of a mounted volume often belongs to root, so the identity's owner counts first.
   const identity = join(directory, "identity.json");
-  const [heir, created] = [heirOf(identity), missingPaths(resolve(directory))];
+  const [heir, created] = [intendedOwnerOf(identity), missingPaths(resolve(directory))];
   try {
     return await work();
   } finally {
     if (heir !== undefined && heir.uid !== 0) {
       // A mistyped path may lead to a directory with other files.
       const written = pathsIn(directory, existsSync(identity) ? nodeNames : /^lock$/);
-      for (const path of [...written, ...created]) handOver(path, heir);
+      for (const path of [...written, ...created]) transferOwnership(path, heir);
     }
   }
 }
@@ -77,7 +77,7 @@ function* pathsIn(directory: string, names = /^/): Generator<string, void> {
 }
 
 /** If an error comes from a file that this user is denied: its owner and the remedy. */
-export function denialIn(directory: string, error: unknown): string | undefined {
+export function explainDeniedFile(directory: string, error: unknown): string | undefined {
   if (!isDenial(error)) return undefined;
   const [missing] = missingPaths(directory).slice(-1);
   const paths =

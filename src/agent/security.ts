@@ -7,7 +7,7 @@ import { ProglogError } from "../common/errors.js";
 import { silentLogger } from "../observability/logger.js";
 import type { Logger } from "../observability/logger.js";
 import { Audit } from "../security/audit.js";
-import type { Guard } from "../security/visit.js";
+import type { AuthServices } from "../security/visit.js";
 import type { AccessFacts } from "../service/explain/access-findings.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { credentialsWith } from "../wire/credentials.js";
@@ -19,7 +19,7 @@ import { UsageError } from "../common/usage-error.js";
 import { StartError } from "./start-error.js";
 
 export interface Security {
-  readonly guard: Guard;
+  readonly guard: AuthServices;
   /** Keeps the rights up to date. Call it before a port opens. @returns A function that stops. */
   readonly watchAccess: () => Promise<() => void>;
   readonly accessProblemCount: () => number;

@@ -21,7 +21,7 @@ import { runConfig } from "./proglog-node/config.js";
 import { addFlags, addNodeFlags, optionsFrom, readFlags } from "./proglog-node/node-flags.js";
 import { addRecoverFlags, recoverOptions, runRecover } from "./proglog-node/recover.js";
 import { exitCodes } from "./surroundings.js";
-import type { Run, Surroundings } from "./surroundings.js";
+import type { ProcessContext, Run } from "./surroundings.js";
 import {
   messageOf,
   refuseHelpValues,
@@ -80,7 +80,7 @@ interface ConfigurableArgv extends Argv {
 /** Runs a command, and resolves with the exit code for the process. */
 export async function runCommandLine(
   args: readonly string[],
-  surroundings: Surroundings,
+  surroundings: ProcessContext,
 ): Promise<number> {
   try {
     const run = await decide(args, surroundings);
@@ -97,7 +97,7 @@ export async function runCommandLine(
   }
 }
 
-async function decide(args: readonly string[], surroundings: Surroundings): Promise<Run> {
+async function decide(args: readonly string[], surroundings: ProcessContext): Promise<Run> {
   // If yargs prints the help or the version, there is nothing to run.
   let run: Run = async () => exitCodes.asAsked;
   const choose = (chosen: Run): void => {
@@ -144,7 +144,7 @@ function complaintOf(message: string): string {
 }
 
 interface Decision {
-  readonly surroundings: Surroundings;
+  readonly surroundings: ProcessContext;
   readonly choose: (run: Run) => void;
   readonly isHelpAsked: boolean;
 }

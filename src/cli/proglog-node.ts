@@ -18,7 +18,7 @@ import { runCommandLine } from "./command-line.js";
 import { closeLostTerminals } from "./lost-terminal.js";
 import { standardOutput, stopBlocking } from "./proglog-node/log-output.js";
 import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
-import type { Surroundings } from "./surroundings.js";
+import type { ProcessContext } from "./surroundings.js";
 import { writeText } from "./terminal-text.js";
 
 const root = new URL("../../", import.meta.url);
@@ -65,7 +65,7 @@ function exit(code: number): void {
   systemClock.setTimer(lastOutputMs, end);
 }
 
-const surroundings: Surroundings = {
+const surroundings: ProcessContext = {
   env: process.env,
   hostname: hostname(),
   memoryBytes: containerMemoryBytes(),

@@ -16,7 +16,7 @@ import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
 import { runProglog } from "./proglog/command-line.js";
 import { errorLineOf } from "./proglog/error-line.js";
 import { exitCodes } from "./proglog/exit-codes.js";
-import type { ProglogSurroundings } from "./proglog/surroundings.js";
+import type { ProglogContext } from "./proglog/surroundings.js";
 import { standardOutput } from "./standard-output.js";
 import { clearLine, writeText } from "./terminal-text.js";
 
@@ -37,7 +37,7 @@ function complain(line: string): void {
  */
 let isCommand = false;
 
-const surroundings: ProglogSurroundings = {
+const surroundings: ProglogContext = {
   env: process.env,
   version: version(),
   hostname: hostname(),

@@ -8,7 +8,7 @@ import { fstatSync, fsyncSync, writeFileSync } from "node:fs";
 import { Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 
-import { harmlessLines } from "./terminal-text.js";
+import { escapeLines } from "./terminal-text.js";
 
 export interface StandardOutput {
   readonly stdout: Writable;
@@ -30,7 +30,7 @@ export function guardedTerminal(terminal: Writable): Writable {
   const decoder = new StringDecoder();
   const guarded = new Writable({
     write(chunk: Buffer, _encoding, done) {
-      terminal.write(harmlessLines(decoder.write(chunk)), done);
+      terminal.write(escapeLines(decoder.write(chunk)), done);
     },
   });
   return Object.assign(guarded, { isTTY: true });

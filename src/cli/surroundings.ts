@@ -11,7 +11,7 @@ import type { Logger } from "../observability/logger.js";
 import type { LogTarget } from "./proglog-node/log-output.js";
 import type { StopRequest } from "./proglog-node/stop-request.js";
 
-export interface Surroundings {
+export interface ProcessContext {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly hostname: string;
   /** The limit of the process's container, if it has one. */

@@ -8,7 +8,7 @@ const controls = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 export const clearLine = "\r\u001b[K";
 
 /** Escapes line breaks and tabs too, so that a line stays one line. */
-export function harmless(line: string): string {
+export function escapeLine(line: string): string {
   return line.replace(
     controls,
     (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`,
@@ -16,16 +16,16 @@ export function harmless(line: string): string {
 }
 
 /** Keeps tabs and line ends. A carriage return alone is escaped, because it overwrites a line. */
-export function harmlessLines(text: string): string {
+export function escapeLines(text: string): string {
   return text.replace(controls, (found, at: number) =>
-    found === "\t" || found === "\n" || text.startsWith("\r\n", at) ? found : harmless(found),
+    found === "\t" || found === "\n" || text.startsWith("\r\n", at) ? found : escapeLine(found),
   );
 }
 
-/** Like `harmlessLines`, but keeps the colours of a node's log. */
-export function harmlessInColor(text: string): string {
+/** Like `escapeLines`, but keeps the colours of a node's log. */
+export function escapeKeepingColor(text: string): string {
   const parts = text.split(/(\u001b\[[349]\dm)/);
-  return parts.map((part, at) => (at % 2 === 0 ? harmlessLines(part) : part)).join("");
+  return parts.map((part, at) => (at % 2 === 0 ? escapeLines(part) : part)).join("");
 }
 
 /** Writes text, with escapes if it goes to a terminal. */
@@ -34,5 +34,5 @@ export function writeText(
   text: string,
   done?: (error?: Error | null) => void,
 ): void {
-  stream.write(stream.isTTY ? harmlessLines(text) : text, done);
+  stream.write(stream.isTTY ? escapeLines(text) : text, done);
 }

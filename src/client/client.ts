@@ -18,12 +18,12 @@ import { credentialsWith } from "../wire/credentials.js";
 import { applySpec } from "./core/apply/apply.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "./core/apply/spec.js";
 import { AtomicProducer } from "./core/atomic/atomic-producer.js";
-import type { AtomicTerms } from "./core/atomic/atomic-producer.js";
+import type { BaseAtomicOptions } from "./core/atomic/atomic-producer.js";
 import type { AtomicParts, BatchLog } from "./core/atomic/parts.js";
 import type { CursorRecord } from "./core/cursors/cursor-record.js";
 import { SharedBuffer } from "./core/shared-buffer.js";
 import { Calls } from "./core/calls.js";
-import type { Attend, CallOptions } from "./core/calls.js";
+import type { CallOptions, CallWrapper } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
 import { KeysCheck } from "./grpc/keys-check.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
@@ -36,13 +36,13 @@ import type {
   OpenOptions,
   SchemaOptions,
 } from "./core/logs.js";
-import { Hold } from "./core/open-calls.js";
+import { ProcessKeepAlive } from "./core/open-calls.js";
 import { queuesOf } from "./core/queues/queue.js";
 import type { Deadline } from "./core/retries.js";
 import { TokenSource } from "./core/token.js";
-import type { Transaction, TransactionTerms } from "./core/transactions/transaction.js";
+import type { BaseTransactionOptions, Transaction } from "./core/transactions/transaction.js";
 import { Transactions } from "./core/transactions/transactions.js";
-import { pauseBeforeTry } from "./core/try-pause.js";
+import { backOffBeforeRetry } from "./core/try-pause.js";
 import { Channels } from "./grpc/channel.js";
 import { ClientLog } from "./grpc/client-log.js";
 import type { ClientKinds, ClientLogParts, TypedLog } from "./grpc/client-log.js";
@@ -61,10 +61,10 @@ import type { ServerInfo } from "./grpc/servers.js";
 import { GrpcTransport } from "./grpc/transport.js";
 
 /** Options of `produceAtomic`. */
-export type AtomicOptions = AtomicTerms<CursorRecord>;
+export type AtomicOptions = BaseAtomicOptions<CursorRecord>;
 
 /** Options of `transaction`. */
-export type TransactionOptions = TransactionTerms<CursorRecord>;
+export type TransactionOptions = BaseTransactionOptions<CursorRecord>;
 
 /** The members of the cluster, as one node lists them. */
 export interface ClientStatus {
@@ -76,7 +76,7 @@ export interface ClientStatus {
 
 /** What a client uses to reach nodes. The simulator replaces these parts. */
 export interface ClientParts extends Pick<ClientLogParts, "hold" | "attendLoop"> {
-  readonly attend: Attend;
+  readonly attend: CallWrapper;
   readonly attendHandler?: Calls["parts"]["attendHandler"];
   /** The first part of the name in a claim. A simulation leaves it out, so that its runs repeat. */
   readonly reader?: string;
@@ -361,7 +361,7 @@ export class Client extends ClientLog implements AsyncDisposable {
     const { servers, clock, random } = this.#shared.reads.parts;
     for (let attempt = 0; !(await servers.learn(limits)); attempt += 1) {
       const pauseMs = backoffMs(random, attempt, backoff);
-      if (!(await pauseBeforeTry(clock, pauseMs, limits))) throw servers.noAnswer();
+      if (!(await backOffBeforeRetry(clock, pauseMs, limits))) throw servers.noAnswer();
     }
   }
 }
@@ -377,8 +377,8 @@ export function realParts(options: ResolvedOptions): ClientParts {
   const channels =
     token instanceof TokenSource ? new RenewingChannels(parts, token) : new Channels(parts);
   const reader = `${hostname().slice(0, 150)}-${String(process.pid)}`;
-  return { channels, reader, hold: new Hold(), attend: (work) => work };
+  return { channels, reader, hold: new ProcessKeepAlive(), attend: (work) => work };
 }
 
 /** `Client` with its internal second argument, which the simulator uses. */
-export const PartedClient: new (options: ClientOptions, parts: ClientParts) => Client = Client;
+export const InternalClient: new (options: ClientOptions, parts: ClientParts) => Client = Client;

@@ -17,14 +17,14 @@ import type { QueueStatus } from "../common/api/queues.js";
 import { warnerOf } from "../common/callbacks.js";
 import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
-import { shownValue } from "../common/shown-value.js";
+import { formatValue } from "../common/shown-value.js";
 import { traceSourceOf } from "./core/active-trace.js";
 import type { TraceOption } from "./core/active-trace.js";
 import { Workload } from "./core/appends/workload.js";
 import { applySpec } from "./core/apply/apply.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "./core/apply/spec.js";
 import { AtomicProducer } from "./core/atomic/atomic-producer.js";
-import type { AtomicTerms } from "./core/atomic/atomic-producer.js";
+import type { BaseAtomicOptions } from "./core/atomic/atomic-producer.js";
 import type { AtomicParts, BatchLog } from "./core/atomic/parts.js";
 import { SharedBuffer } from "./core/shared-buffer.js";
 import { Calls } from "./core/calls.js";
@@ -45,7 +45,7 @@ import type {
 } from "./core/logs.js";
 import { checkPorts, refuseUnknownOptions } from "./core/options/known-options.js";
 import { checkToken, TokenSource } from "./core/token.js";
-import type { Transaction, TransactionTerms } from "./core/transactions/transaction.js";
+import type { BaseTransactionOptions, Transaction } from "./core/transactions/transaction.js";
 import { Transactions } from "./core/transactions/transactions.js";
 import { webClock, webRandom } from "./core/web-system.js";
 import { atomicOverFetch } from "./fetch/atomic-wire.js";
@@ -186,10 +186,10 @@ export interface HttpClientOptions {
 }
 
 /** Options of `produceAtomic`. */
-export type HttpAtomicOptions = AtomicTerms<HttpCursorRecord>;
+export type HttpAtomicOptions = BaseAtomicOptions<HttpCursorRecord>;
 
 /** Options of `transaction`. */
-export type HttpTransactionOptions = TransactionTerms<HttpCursorRecord>;
+export type HttpTransactionOptions = BaseTransactionOptions<HttpCursorRecord>;
 
 /** What `GET /cluster` shows, and the fields of `Client.status()`. */
 export interface HttpClientStatus extends ClusterStatus {
@@ -428,7 +428,7 @@ function urlsOf(servers: unknown, hasOwnFetch: boolean): readonly string[] {
   );
   if (urls.length === 0 || urls.length < list.length) {
     const example = "a list of base URLs, such as http://127.0.0.1:5000";
-    throw invalid(`Option servers must be ${example}, not ${shownValue(servers)}.`);
+    throw invalid(`Option servers must be ${example}, not ${formatValue(servers)}.`);
   }
   // The platform's `fetch` refuses such a URL, and quotes it. A password may have a slash.
   if (!hasOwnFetch && urls.some((url) => /^https?:\/\/[^/]*(?:@|:\d*[^\d/].*@)/.test(url))) {

@@ -6,10 +6,10 @@
  * more than ten listeners. So all callers of `onAbort` share one listener.
  */
 import { ProglogError } from "./errors.js";
-import { FewSet } from "./few.js";
+import { SmallSet } from "./few.js";
 
 interface Watch {
-  readonly runs: FewSet<() => void>;
+  readonly runs: SmallSet<() => void>;
   readonly listener: () => void;
 }
 
@@ -23,7 +23,7 @@ type OwnSignal = AbortSignal & { [ownRuns]?: Watch["runs"] };
  */
 export class CallAbort {
   readonly #controller = new AbortController();
-  readonly #runs = new FewSet<() => void>();
+  readonly #runs = new SmallSet<() => void>();
   readonly signal: AbortSignal = this.#controller.signal;
 
   constructor() {
@@ -78,7 +78,7 @@ export function onAbort(signal: AbortSignal, run: () => void): () => void {
 }
 
 function watch(signal: AbortSignal): Watch {
-  const runs = new FewSet<() => void>();
+  const runs = new SmallSet<() => void>();
   const made = { runs, listener: () => runAll(runs) };
   watches.set(signal, made);
   return made;

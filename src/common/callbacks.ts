@@ -6,7 +6,7 @@
  * proglog goes on and the process neither ends nor freezes.
  */
 import type { Clock } from "./clock.js";
-import { shownValue } from "./shown-value.js";
+import { formatValue } from "./shown-value.js";
 
 /**
  * Calls a function of the program, and doesn't wait for it.
@@ -50,7 +50,7 @@ export function textOfThrown(error: unknown): string {
   try {
     return String(error);
   } catch {
-    return shownValue(error);
+    return formatValue(error);
   }
 }
 
@@ -91,7 +91,7 @@ const stretchMs = 20;
  * Interrupts a loop that runs the program's code for one record after another. Otherwise, many
  * short computations would add up to a long one, during which no lease is renewed.
  */
-export class Breaks {
+export class EventLoopYielder {
   readonly #clock: Clock;
   #dueMs: number;
 

@@ -4,7 +4,7 @@
  */
 
 /** Does some work for each item, a few at a time. Starts no more after a failure. */
-export async function fewAtOnce<Item, Result>(
+export async function mapConcurrent<Item, Result>(
   items: readonly Item[],
   work: (item: Item, at: number) => Promise<Result>,
   callsMax = 32,

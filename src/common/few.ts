@@ -8,7 +8,7 @@
 
 type Key = object | string | number | bigint;
 
-export class FewMap<K extends Key, V> {
+export class SmallMap<K extends Key, V> {
   #key: K | undefined;
   #value: V | undefined;
   /** The members that came while there were others. */
@@ -61,8 +61,8 @@ export class FewMap<K extends Key, V> {
   }
 }
 
-export class FewSet<K extends Key> {
-  readonly #map = new FewMap<K, undefined>();
+export class SmallSet<K extends Key> {
+  readonly #map = new SmallMap<K, undefined>();
 
   get size(): number {
     return this.#map.size;

@@ -527,13 +527,13 @@ export function eachKey(
   records: Buffer,
   visit: (key: string, ordinal: number, position: number) => void,
 ): void {
-  eachKeyPlace(records, (start, end, ordinal) => {
+  eachKeySpan(records, (start, end, ordinal) => {
     visit(records.toString("latin1", start, end), ordinal, start - recordHeaderBytes - 2);
   });
 }
 
 /** Like `eachKey`, but only says where the bytes of each key start and end. */
-export function eachKeyPlace(
+export function eachKeySpan(
   records: Buffer,
   visit: (start: number, end: number, ordinal: number) => void,
 ): void {

@@ -10,7 +10,7 @@ const lengthMax = 200;
  * Returns the value as text, cut after 200 characters. Never shows a key or the password of a URL,
  * and never throws.
  */
-export function shownValue(value: unknown): string {
+export function formatValue(value: unknown): string {
   switch (typeof value) {
     case "function":
       return "a function";

@@ -7,7 +7,7 @@ import type { Clock, Timer } from "./clock.js";
 /** Fewer bytes than this may be only pings and headers. */
 export const dataBytesMin = 1024;
 
-export interface SilenceLimit {
+export interface IdleTimeout {
   readonly timeoutMs: number;
   /** Counts the bytes that have arrived so far. */
   readonly receivedBytes: () => number;
@@ -16,7 +16,7 @@ export interface SilenceLimit {
 }
 
 /** Fires after the first period of `timeoutMs` in which no data has arrived. */
-export function setSilenceTimer(clock: Clock, limit: SilenceLimit, fire: () => void): Timer {
+export function setIdleTimer(clock: Clock, limit: IdleTimeout, fire: () => void): Timer {
   const { timeoutMs, receivedBytes, deadlineMs = Infinity } = limit;
   const wait = (): Timer => {
     const before = receivedBytes();

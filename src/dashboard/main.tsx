@@ -20,8 +20,8 @@ import type { Polled } from "./data/poll.js";
 import { visible } from "./data/record-text.js";
 import { access, followWithToken, serverName, signOut } from "./data/requests.js";
 import { useSignal } from "./data/signal.js";
-import { verdictOf } from "./data/verdict.js";
-import type { Verdict } from "./data/verdict.js";
+import { healthOf } from "./data/verdict.js";
+import type { ClusterHealth } from "./data/verdict.js";
 import { AllSchedules } from "./pages/all-schedules.js";
 import { ClusterPage } from "./pages/cluster.js";
 import { GroupPage } from "./pages/group.js";
@@ -33,7 +33,7 @@ import { QueuePage } from "./pages/queue.js";
 import { QueuesPage } from "./pages/queues.js";
 import { TopicPage } from "./pages/topic.js";
 import { Dialogs } from "./parts/actions.js";
-import { Chip, Heading, Spoken } from "./parts/basics.js";
+import { Chip, Heading, LiveRegion } from "./parts/basics.js";
 import { SignIn } from "./parts/sign-in.js";
 import { Floating, Tray } from "./parts/steady.js";
 
@@ -62,7 +62,7 @@ function Frame(props: { readonly server: string; readonly hasToken: boolean }): 
   const cluster = usePoll("cluster", async (round) =>
     round.json<ClusterStatus>("cluster", { timeoutMs: 5000 }),
   );
-  const verdict = cluster.value && verdictOf(cluster.value);
+  const verdict = cluster.value && healthOf(cluster.value);
   const isLost = cluster.problem !== undefined;
   const main = useRef<HTMLElement>(null);
   const page = path.join("/");
@@ -106,7 +106,10 @@ function Frame(props: { readonly server: string; readonly hasToken: boolean }): 
         <span class="note">Times are in {zoneName}</span>
       </footer>
       <Dialogs />
-      <Spoken text={verdict && !isLost ? `${verdict.title}. ${verdict.text}` : ""} everyMs={4000} />
+      <LiveRegion
+        text={verdict && !isLost ? `${verdict.title}. ${verdict.text}` : ""}
+        everyMs={4000}
+      />
     </div>
   );
 }
@@ -148,7 +151,7 @@ function Side(props: {
   readonly server: string;
   readonly hasToken: boolean;
   readonly cluster: Polled<ClusterStatus>;
-  readonly verdict: Verdict | undefined;
+  readonly verdict: ClusterHealth | undefined;
 }): VNode {
   const { path } = address.value;
   const { problem, atMs } = props.cluster;

@@ -5,7 +5,7 @@
 import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { operations } from "../common/api/operations.js";
 import type { Call } from "../common/api/operations.js";
-import { checkScope, passedOn, sharedHandlers } from "../service/handlers.js";
+import { checkScope, forwardedRequest, sharedHandlers } from "../service/handlers.js";
 import type { Context, Handlers, SharedServices } from "../service/handlers.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import { watchForCold } from "./cold-reads.js";
@@ -28,7 +28,7 @@ export function gatewayCall(parts: GatewayCallParts): Call<Context> {
     checkScope(request, scope);
     const own = ownHandlers[name];
     if (own !== undefined) return own(parts, request, context);
-    const passed = passedOn(name, request, scope);
+    const passed = forwardedRequest(name, request, scope);
     if (operations[name].at === "any") {
       const answer = sendUnlessOlder(name, passed, async (...asked) => logs.ask(...asked, signal));
       return watchForCold(answer, { clock: members.clock, beforeCold });

@@ -18,18 +18,18 @@ import type { ClusterStatus } from "../service/api.js";
 const searchEveryMs = 1000;
 const answerMsMax = 1000;
 
-interface Place {
+interface MemberAddress {
   readonly id: string;
   readonly rpcAddr: string;
 }
 
 /** What is known about a member's advertised address. */
-interface Way extends Place {
+interface AddressState extends MemberAddress {
   state: "untried" | "failed" | "reached";
   detour?: string | undefined;
 }
 
-export interface DetoursParts {
+export interface FallbackAddressesParts {
   readonly channels: ClientChannels;
   readonly join: readonly string[];
   readonly clock: Clock;
@@ -37,14 +37,14 @@ export interface DetoursParts {
   readonly hasRpcProxy?: boolean;
 }
 
-export class Detours {
-  readonly #parts: DetoursParts;
+export class FallbackAddresses {
+  readonly #parts: FallbackAddressesParts;
   /** By member id. */
-  #ways = new Map<string, Way>();
+  #ways = new Map<string, AddressState>();
   #behindJoin: readonly string[] = [];
   #nextSearchMs = -Infinity;
 
-  constructor(parts: DetoursParts) {
+  constructor(parts: FallbackAddressesParts) {
     this.#parts = parts;
   }
 
@@ -55,13 +55,13 @@ export class Detours {
   }
 
   /** Notes the members of the newest status, with their advertised addresses. */
-  list(members: readonly Place[]): void {
-    const wayTo = ({ id, rpcAddr }: Place): Way =>
+  list(members: readonly MemberAddress[]): void {
+    const wayTo = ({ id, rpcAddr }: MemberAddress): AddressState =>
       this.#wayTo({ id, rpcAddr }) ?? { id, rpcAddr, state: "untried" };
     this.#ways = new Map(members.map((member) => [member.id, wayTo(member)]));
   }
 
-  answered(place: Place): void {
+  answered(place: MemberAddress): void {
     const way = this.#wayTo(place);
     if (way?.detour !== undefined && this.#parts.hasRpcProxy === true) return;
     if (way !== undefined) Object.assign(way, { state: "reached", detour: undefined });
@@ -74,13 +74,13 @@ export class Detours {
   }
 
   /** True if the gateway has never reached this member at its address, and knows no other way. */
-  isOutOfReach(place: Place): boolean {
+  isOutOfReach(place: MemberAddress): boolean {
     const way = this.#wayTo(place);
     return way?.state === "failed" && way.detour === undefined;
   }
 
   /** The member, with the address that the gateway should call. */
-  to<Member extends Place>(member: Member): Member {
+  to<Member extends MemberAddress>(member: Member): Member {
     const detour = this.#wayTo(member)?.detour;
     return detour === undefined ? member : { ...member, rpcAddr: detour };
   }
@@ -110,7 +110,7 @@ export class Detours {
     this.#nextSearchMs = clock.now() + searchEveryMs;
   }
 
-  #choose(way: Way, found: readonly Place[]): void {
+  #choose(way: AddressState, found: readonly MemberAddress[]): void {
     const addresses = found.filter(({ id }) => id === way.id).map(({ rpcAddr }) => rpcAddr);
     const detour = addresses.find((address) => address !== way.rpcAddr) ?? addresses[0];
     // A late answer doesn't end a detour. An answer from another node does.
@@ -121,7 +121,7 @@ export class Detours {
     way.detour = detour;
   }
 
-  async #whoIsAt(rpcAddr: string): Promise<Place | undefined> {
+  async #whoIsAt(rpcAddr: string): Promise<MemberAddress | undefined> {
     try {
       const calls = this.#parts.channels.to(rpcAddr);
       const { node } = await calls.call("status", { isLocal: true }, { timeoutMs: answerMsMax });
@@ -131,11 +131,11 @@ export class Detours {
     }
   }
 
-  #sought(): Way[] {
+  #sought(): AddressState[] {
     return [...this.#ways.values()].filter(({ state }) => state === "failed");
   }
 
-  #wayTo({ id, rpcAddr }: Place): Way | undefined {
+  #wayTo({ id, rpcAddr }: MemberAddress): AddressState | undefined {
     const way = this.#ways.get(id);
     return way?.rpcAddr === rpcAddr ? way : undefined;
   }

@@ -10,7 +10,7 @@
  */
 import { KeysCheck, passBeforeAppend } from "../client/grpc/keys-check.js";
 import type { From } from "../client/core/options/read-options.js";
-import { WaitLimit } from "../client/core/wait-limit.js";
+import { ConsumerTimeout } from "../client/core/wait-limit.js";
 import { LogReads } from "../client/grpc/consume/log-reads.js";
 import { RangeReader } from "../client/grpc/consume/range-reader.js";
 import { channelsOfLog } from "../client/grpc/log-channels.js";
@@ -377,7 +377,7 @@ export class GatewayLog implements LogService {
     span,
   }: StreamRequest): Reading {
     const { clock, requestTimeoutMs } = this.#parts;
-    const limit = new WaitLimit(clock, follow ? undefined : requestTimeoutMs);
+    const limit = new ConsumerTimeout(clock, follow ? undefined : requestTimeoutMs);
     const stopping = new AbortController();
     const signals = [limit.signal, stopping.signal, ...(signal === undefined ? [] : [signal])];
     const terms = { follow, match, consistency, limit, ...this.#limits(AbortSignal.any(signals)) };

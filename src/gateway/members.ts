@@ -10,7 +10,7 @@
  * later vote, the gateway starts over with a new object. Apart from votes, at most one status
  * request per address is in flight.
  */
-import type { Standing } from "../client/core/cluster-rules.js";
+import type { KnownCluster } from "../client/core/cluster-rules.js";
 import type { ClientChannels } from "../client/grpc/node-calls.js";
 import { Servers } from "../client/grpc/servers.js";
 import type { ServerInfo } from "../client/grpc/servers.js";
@@ -24,7 +24,7 @@ import type { Logger } from "../observability/logger.js";
 import type { ClusterStatus } from "../service/api.js";
 import { missingText } from "../service/leader.js";
 import { isRefusal, withoutRefusal } from "../wire/call-errors.js";
-import { Detours } from "./detours.js";
+import { FallbackAddresses } from "./detours.js";
 import { KnownBounds } from "./known-bounds.js";
 
 export interface GatewayMembersOptions {
@@ -51,9 +51,9 @@ export interface GatewayMembersParts {
   /** Hears of each leader that another one has replaced. */
   readonly onLeaderLost?: (former: LeaderHint) => void;
   /** Called when another cluster has won a vote. */
-  readonly onReplaced?: (standing: Standing) => void;
+  readonly onReplaced?: (standing: KnownCluster) => void;
   /** The result of that vote, for the object that takes over. */
-  readonly standing?: Standing | undefined;
+  readonly standing?: KnownCluster | undefined;
   /** True if the gateway has a gRPC port, to which a member's address may lead (detours.ts). */
   readonly hasRpcProxy?: boolean;
   readonly options?: Partial<GatewayMembersOptions>;
@@ -85,7 +85,7 @@ const refusedMax = 64;
 
 export class GatewayMembers {
   readonly servers: Servers;
-  readonly detours: Detours;
+  readonly detours: FallbackAddresses;
   readonly clock: Clock;
   /** The bounds of the default log. */
   readonly bounds = new KnownBounds();
@@ -118,7 +118,7 @@ export class GatewayMembers {
     this.#parts = parts;
     this.clock = clock;
     this.#options = { ...defaults, ...options };
-    this.detours = new Detours(parts);
+    this.detours = new FallbackAddresses(parts);
     this.servers = new Servers({
       seeds: join,
       discovery: true,

@@ -237,10 +237,10 @@ Data">/Data</a>.
 `,
   "main.js": `/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of pr\
 oglog. */
-var ke,Yl,Bm,Bn,Gi,_s,Zl,ys,Xl,Ui,Ki,Gm,Rr=Symbol.for("pv"),xs={},ks=[],Km=/\
+var ke,Yl,Bm,Bn,Gi,_s,Zl,ys,Xl,Ui,Ki,Gm,Tr=Symbol.for("pv"),xs={},ks=[],Km=/\
 ^m(i|n|o|s|text|space)$/,eu=Array.isArray,tu=ks.slice,go=Object.assign;funct\
 ion po(e){e&&e.parentNode&&e.remove()}function bs(e,t,n,o,r){var i={type:e,p\
-rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Rr,_\
+rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Tr,_\
 _v:r||++Yl,__i:-1,__u:0};return!r&&ke.vnode&&ke.vnode(i),i}function M(e){ret\
 urn e.children}function vs(e,t){this.props=e,this.context=t,this.__g=0}funct\
 ion ho(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)\
@@ -249,27 +249,27 @@ __&&ho(e.__,e.__i+1)}function Kl(e){(8&e.__g||(e.__g|=8,Bn.push(e),_s++))&&G\
 i==ke.debounceRendering||((Gi=ke.debounceRendering)||queueMicrotask)(nu)}fun\
 ction nu(){try{for(var e,t,n,o,r,i,a,l=1;Bn.length;)if(ke.__k&&ke.__k(),Bn.l\
 ength>l&&Bn.sort(Zl),e=Bn.shift(),l=Bn.length,e&&8&e.__g&&(r=e.__P)&&(o=(t=e\
-.__v).__e,i=[],a=[],(n=go({constructor:Rr},t)).__v=t.__v+1,ke.vnode&&ke.vnod\
+.__v).__e,i=[],a=[],(n=go({constructor:Tr},t)).__v=t.__v+1,ke.vnode&&ke.vnod\
 e(n),Yi(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,i,o||ho(t),32&t.__u,a),\
 n.__v=t.__v,n.__.__k[n.__i]=n,iu(i,n,a),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
 __)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(u){return u&&(n.__e\
 =u.__e)})}finally{(_s=Bn.length)&&(Gi||queueMicrotask)(nu)}}function ou(e,t,\
-n,o,r,i,a,l,u,f,d){var p,y,b,x,T,C,O,_=o.__k||ks;for(eu(t)||(t=[t]),u=Um(n,t\
+n,o,r,i,a,l,u,f,d){var p,y,b,x,R,C,L,_=o.__k||ks;for(eu(t)||(t=[t]),u=Um(n,t\
 ,_,u,C=t.length),p=0;p<C;p++)(b=n.__k[p])!=null&&(y=~b.__i&&_[b.__i]||xs,b._\
-_i=p,O=Yi(e,b,y,r,i,a,l,u,f,d),x=b.__e,(y.ref!=b.ref||8&y.__u)&&(y.ref&&Zi(y\
-.ref,null,b,y),b.ref&&d.push(b.ref,b.__c||x,b)),T=T||x,!(4&b.__u)||b.__v&&u&\
-&u==y.__e&&typeof b.type=="function"?typeof b.type=="function"&&O!==void 0?u\
-=O:x&&(u=x.nextSibling):u=ru(b,u,e,!y.__v),y.__&&(y.__=y.__e=null),b.__u&=-2\
-1);return n.__e=T,u}function Um(e,t,n,o,r){var i,a,l,u,f,d,p,y,b,x=n.length,\
-T=x,C=0,O=0,_=e.__k=Array(r);for(i=0;i<r;i++)(a=t[i])!=null&&typeof a!="bool\
+_i=p,L=Yi(e,b,y,r,i,a,l,u,f,d),x=b.__e,(y.ref!=b.ref||8&y.__u)&&(y.ref&&Zi(y\
+.ref,null,b,y),b.ref&&d.push(b.ref,b.__c||x,b)),R=R||x,!(4&b.__u)||b.__v&&u&\
+&u==y.__e&&typeof b.type=="function"?typeof b.type=="function"&&L!==void 0?u\
+=L:x&&(u=x.nextSibling):u=ru(b,u,e,!y.__v),y.__&&(y.__=y.__e=null),b.__u&=-2\
+1);return n.__e=R,u}function Um(e,t,n,o,r){var i,a,l,u,f,d,p,y,b,x=n.length,\
+R=x,C=0,L=0,_=e.__k=Array(r);for(i=0;i<r;i++)(a=t[i])!=null&&typeof a!="bool\
 ean"&&typeof a!="function"?(typeof a!="object"||a.constructor===String?a=_[i\
-]=bs(null,a):eu(a)?a=_[i]=bs(M,{children:a}):a.constructor===Rr&&a.__b?a=_[i\
+]=bs(null,a):eu(a)?a=_[i]=bs(M,{children:a}):a.constructor===Tr&&a.__b?a=_[i\
 ]=bs(a.type,a.props,a.key,a.ref,a.__v):_[i]=a,u=i+C,a.__=e,a.__b=e.__b+1,l=n\
-ull,~(f=a.__i=Ym(a,n,u,T))&&(T--,(l=n[f])&&(l.__u|=2)),l&&l.__v?(a.__u|=16,f\
-==u-1?C--:f==u+1?C++:f!=u&&(f>u?C--:C++,O=1)):(~f||(r>x?C--:r<x&&C++),typeof\
- a.type!="function"&&(a.__u|=4))):_[i]=null;if(O){for(d=[],p=[],i=0;i<r;i++)\
+ull,~(f=a.__i=Ym(a,n,u,R))&&(R--,(l=n[f])&&(l.__u|=2)),l&&l.__v?(a.__u|=16,f\
+==u-1?C--:f==u+1?C++:f!=u&&(f>u?C--:C++,L=1)):(~f||(r>x?C--:r<x&&C++),typeof\
+ a.type!="function"&&(a.__u|=4))):_[i]=null;if(L){for(d=[],p=[],i=0;i<r;i++)\
 if((a=_[i])&&16&a.__u){for(C=0,y=d.length;C<y;)d[b=C+y>>1]<a.__i?C=b+1:y=b;d\
-[C]=a.__i,p[i]=C+1}for(C=d.length;i--;)p[i]&&(p[i]==C?C--:_[i].__u|=4)}if(T)\
+[C]=a.__i,p[i]=C+1}for(C=d.length;i--;)p[i]&&(p[i]==C?C--:_[i].__u|=4)}if(R)\
 for(i=0;i<x;i++)!(l=n[i])||2&l.__u||(l.__e==o&&(o=ho(l)),Xi(l,l));return o}f\
 unction ru(e,t,n,o){var r,i,a,l,u;if(typeof e.type=="function"){if(e.props._\
 _P)return t;if(r=e.__k)for(i=0;i<r.length;i++)(a=r[i])&&(a.__=e,t=ru(a,t,n,!\
@@ -296,32 +296,32 @@ colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 (t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Zm(e){return functio\
 n(t){var n=this.__e;if(n){if(n=n[e],t[ys]==null)t[ys]=Ui++;else if(t[ys]<thi\
 s.__a[e])return;return n(ke.event?ke.event(t):t)}}}function Yi(e,t,n,o,r,i,a\
-,l,u,f){var d,p,y,b,x,T,C,O,_,j,N,ne,F,ie,U,le,Y,D,X=t.type;if(t.constructor\
-!==Rr)return null;128&n.__u&&(u=32&n.__u,d=n.__c.__z)&&(t.__u|=u,p=i=[],d.no\
+,l,u,f){var d,p,y,b,x,R,C,L,_,j,N,ne,F,ie,U,le,Y,D,X=t.type;if(t.constructor\
+!==Tr)return null;128&n.__u&&(u=32&n.__u,d=n.__c.__z)&&(t.__u|=u,p=i=[],d.no\
 deType==8?l=ws(d,i):i.push(d),l=i[0]||l),(d=ke.__b)&&d(t);e:if(typeof X=="fu\
-nction"){y=a.length;try{if(O=t.props,_=(d=X.prototype)&&d.render,j=(d=X.cont\
+nction"){y=a.length;try{if(L=t.props,_=(d=X.prototype)&&d.render,j=(d=X.cont\
 extType)&&o[d.__c],N=d?j?j.props.value:d.__:o,(b=n.__c)?(t.__c=b,2&b.__g&&(b\
-.__g|=1)):(_?t.__c=b=new X(O,N):(t.__c=b=new vs(O,N),b.constructor=X,b.rende\
+.__g|=1)):(_?t.__c=b=new X(L,N):(t.__c=b=new vs(L,N),b.constructor=X,b.rende\
 r=ep),j&&j.sub(b),b.state||(b.state={}),b.__n=o,b.__g|=8,b.__h=[],b.__k=[]),\
 _&&(b.__s||(b.__s=b.state),X.getDerivedStateFromProps&&(b.__s==b.state&&(b._\
-_s=go({},b.__s)),go(b.__s,X.getDerivedStateFromProps(O,b.__s)))),x=b.props,T\
-=b.state,b.__v=t,n.__c){if(O!==x&&_&&!X.getDerivedStateFromProps&&b.componen\
-tWillReceiveProps&&b.componentWillReceiveProps(O,N),t.__v==n.__v&&!(8&b.__g)\
-||!(4&b.__g)&&b.shouldComponentUpdate&&b.shouldComponentUpdate(O,b.__s,N)===\
-!1){t.__v!=n.__v&&(b.props=O,b.state=b.__s,b.__g&=-9),t.__e=n.__e,t.__k=n.__\
+_s=go({},b.__s)),go(b.__s,X.getDerivedStateFromProps(L,b.__s)))),x=b.props,R\
+=b.state,b.__v=t,n.__c){if(L!==x&&_&&!X.getDerivedStateFromProps&&b.componen\
+tWillReceiveProps&&b.componentWillReceiveProps(L,N),t.__v==n.__v&&!(8&b.__g)\
+||!(4&b.__g)&&b.shouldComponentUpdate&&b.shouldComponentUpdate(L,b.__s,N)===\
+!1){t.__v!=n.__v&&(b.props=L,b.state=b.__s,b.__g&=-9),t.__e=n.__e,t.__k=n.__\
 k,t.__k.some(function(E){E&&(E.__=t)}),ks.push.apply(b.__h,b.__k),b.__k=[],b\
 .__h.length&&a.push(b),l=ho(n);break e}b.componentWillUpdate&&b.componentWil\
-lUpdate(O,b.__s,N),_&&b.componentDidUpdate&&b.__h.push(function(){b.componen\
-tDidUpdate(x,T,C)})}else _&&!X.getDerivedStateFromProps&&b.componentWillMoun\
+lUpdate(L,b.__s,N),_&&b.componentDidUpdate&&b.__h.push(function(){b.componen\
+tDidUpdate(x,R,C)})}else _&&!X.getDerivedStateFromProps&&b.componentWillMoun\
 t&&b.componentWillMount(),_&&b.componentDidMount&&b.__h.push(b.componentDidM\
-ount);b.context=N,b.props=O,b.__P=e,b.__g&=-5,ne=ke.__r,F=_?1:25;do b.__g&=-\
+ount);b.context=N,b.props=L,b.__P=e,b.__g&=-5,ne=ke.__r,F=_?1:25;do b.__g&=-\
 9,ne&&ne(t),d=b.render(b.props,b.state=b.__s,b.context);while(8&b.__g&&--F);\
 _&&(ks.push.apply(b.__h,b.__k),b.__k=[]),b.state=b.__s,b.getChildContext&&(o\
 =go({},o,b.getChildContext())),_&&n.__c&&b.getSnapshotBeforeUpdate&&(C=b.get\
-SnapshotBeforeUpdate(x,T)),ie=d&&d.type===M&&d.key==null?d.props.children:d,\
-O.__P&&(d=l,r=(e=O.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=e&&(n.__\
+SnapshotBeforeUpdate(x,R)),ie=d&&d.type===M&&d.key==null?d.props.children:d,\
+L.__P&&(d=l,r=(e=L.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=e&&(n.__\
 k.some(function(E){E&&Xi(E,E)}),n.__k=null),l=n.__k&&ho(n,0)),l=ou(e,ie,t,n,\
-o,r,i,a,l,u,f),O.__P&&(t.__e=null,l=d),t.__u&=-161,p&&p.some(po),b.__h.lengt\
+o,r,i,a,l,u,f),L.__P&&(t.__e=null,l=d),t.__u&=-161,p&&p.some(po),b.__h.lengt\
 h&&a.push(b),1&b.__g&&(b.__g&=-4)}catch(E){if(a.length=y,t.__v=null,u||i)if(\
 E&&E.then){if(t.__u|=128|u,i){for(~(Y=i.indexOf(l||void 0))||(Y=i.length);(D\
 =i[Y-1])&&D.nodeType==8;)Y--;for(;Y<i.length;Y++)if(D=i[Y])if(i[Y]=null,U){i\
@@ -337,24 +337,24 @@ d(t),l}function ws(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var\
 (e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(su))}function iu(e,t,n){for(var o=0\
 ;o<n.length;)Zi(n[o++],n[o++],n[o++]);ke.__c&&ke.__c(t,e),e.some(function(r)\
 {try{e=r.__h,r.__h=[],e.some(function(i){i.call(r)})}catch(i){ke.__e(i,r.__v\
-)}})}function Xm(e,t,n,o,r,i,a,l,u,f){var d,p,y,b,x,T,C,O,_=n.props||xs,j=t.\
+)}})}function Xm(e,t,n,o,r,i,a,l,u,f){var d,p,y,b,x,R,C,L,_=n.props||xs,j=t.\
 props,N=t.type;if(N=="svg"?r="http://www.w3.org/2000/svg":N=="math"?r="http:\
 //www.w3.org/1998/Math/MathML":r||(r="http://www.w3.org/1999/xhtml"),i){for(\
 d=0;d<i.length;d++)if((x=i[d])&&(N?x.localName==N:x.nodeType==3)){e=x,i[d]=n\
-ull;break}}if(!e){if(O=f.ownerDocument||document,!N)return O.createTextNode(\
-j);e=O.createElementNS(r,N,j.is?j:f),l&&(ke.__m&&ke.__m(t,i),l=!1),i=null}if\
+ull;break}}if(!e){if(L=f.ownerDocument||document,!N)return L.createTextNode(\
+j);e=L.createElementNS(r,N,j.is?j:f),l&&(ke.__m&&ke.__m(t,i),l=!1),i=null}if\
 (N){if(f=N=="template"&&e.content||e,i=N=="textarea"&&j.defaultValue!=null?n\
 ull:i&&tu.call(f.childNodes),!l&&i)for(_={},d=0;d<e.attributes.length;d++)_[\
 (x=e.attributes[d]).name]=x.value;for(d in _)x=_[d],d=="dangerouslySetInnerH\
 TML"?y=x:d=="children"||d in j||d=="value"&&"defaultValue"in j||d=="checked"\
 &&"defaultChecked"in j||hs(e,d,null,x,r);for(d in j)x=j[d],d=="children"?b=x\
-:d=="dangerouslySetInnerHTML"?p=x:d=="value"?T=x:d=="checked"?C=x:l&&typeof \
+:d=="dangerouslySetInnerHTML"?p=x:d=="value"?R=x:d=="checked"?C=x:l&&typeof \
 x!="function"||_[d]===x||hs(e,d,x,_[d],r);p?(l||y&&(p.__html==y.__html||p.__\
 html==e.innerHTML)||(e.innerHTML=p.__html),t.__k=[]):(y&&(e.textContent=""),\
 (N=="foreignObject"||r=="http://www.w3.org/1998/Math/MathML"&&Km.test(N))&&(\
 r="http://www.w3.org/1999/xhtml"),ou(f,b,t,n,o,r,i,a,i?i[0]:n.__k&&ho(n,0),l\
-,u),i&&i.some(po)),l&&N!="textarea"||(d="value",N=="progress"&&T==null?e.rem\
-oveAttribute(d):T==null||T===e[d]&&(N!="progress"||T)||hs(e,d,T,_[d],r),d="c\
+,u),i&&i.some(po)),l&&N!="textarea"||(d="value",N=="progress"&&R==null?e.rem\
+oveAttribute(d):R==null||R===e[d]&&(N!="progress"||R)||hs(e,d,R,_[d],r),d="c\
 hecked",C!=null&&C!=e[d]&&hs(e,d,C,_[d],r))}else _===j||l&&e.data==j||(e.dat\
 a=j);return e}function Zi(e,t,n,o){try{typeof e=="function"?t?t.__x=e(t)||1:\
 o&&(o=o.__c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)\
@@ -373,46 +373,46 @@ var r,i,a;t=t.__;)if((r=t.__c)&&(t=r.__v)&&!(1&r.__g)){r.__g|=4;try{if((a=(i\
 =r.constructor)&&i.getDerivedStateFromError)&&r.setState(i.getDerivedStateFr\
 omError(e)),r.componentDidCatch&&(r.componentDidCatch(e,o||{}),a=1),a&&8&r._\
 _g)return void(r.__g|=2)}catch(l){e=l}}throw _s=0,e}},Yl=0,Bm=function(e){re\
-turn e!=null&&e.constructor===Rr},vs.prototype.setState=function(e,t){var n=\
+turn e!=null&&e.constructor===Tr},vs.prototype.setState=function(e,t){var n=\
 this.__s;n&&n!=this.state||(n=this.__s=go({},this.state)),typeof e=="functio\
 n"&&(e=e(go({},n),this.props)),e&&(go(n,e),this.__v&&(t&&this.__k.push(t),Kl\
 (this)))},vs.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&thi\
 s.__h.push(e),Kl(this))},vs.prototype.render=M,Bn=[],_s=0,Zl=function(e,t){r\
 eturn e.__v.__b-t.__v.__b},ys=Symbol(),Xl=/(PointerCapture)$|Capture$/i,Ui=0\
-,Ki={},Gm=0;var gu,$t,lu,ea=Object.is,Ss=0,hu=[],Ps=[],gt=ke,uu=gt.__r,cu=gt\
-.diffed,du=gt.__c,fu=gt.unmount;function Lr(e){var t=gu++;gt.__h&&gt.__h($t,\
-t,Ss||e),Ss=0;var n=$t.__H||($t.__H={__:[],__h:[]});return n.__[t]||(n.__[t]\
-={})}function re(e){return Ss=1,tp(bu,e)}function tp(e,t,n){var o,r=Lr(2);re\
+,Ki={},Gm=0;var gu,At,lu,ea=Object.is,Ss=0,hu=[],Ps=[],gt=ke,uu=gt.__r,cu=gt\
+.diffed,du=gt.__c,fu=gt.unmount;function Or(e){var t=gu++;gt.__h&&gt.__h(At,\
+t,Ss||e),Ss=0;var n=At.__H||(At.__H={__:[],__h:[]});return n.__[t]||(n.__[t]\
+={})}function re(e){return Ss=1,tp(bu,e)}function tp(e,t,n){var o,r=Or(2);re\
 turn r.t=e,r.__c||(r.__=[n?n(t):bu(void 0,t),function(i){var a=(r.__N||r.__)\
-[0],l=r.t(a,i);ea(a,l)||(r.__N=[l,r.__[1]],r.__c.setState({}))}],r.__c=$t,$t\
-.__f||($t.__f=!0,$t.shouldComponentUpdate=(o=$t.shouldComponentUpdate,functi\
+[0],l=r.t(a,i);ea(a,l)||(r.__N=[l,r.__[1]],r.__c.setState({}))}],r.__c=At,At\
+.__f||(At.__f=!0,At.shouldComponentUpdate=(o=At.shouldComponentUpdate,functi\
 on(i,a,l){var u=this.__H;if(!u)return!0;var f=!1,d=this.props!=i;if(u.__.som\
 e(function(y){y.__N&&(f=!0,ea(y.__[0],y.__N[0])||(d=!0))}),o){var p=o.call(t\
-his,i,a,l);return f?p||d:p}return!f||d}))),r.__}function Ze(e,t){var n=Lr(3)\
-;!gt.__s&&na(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,$t.__H.__h.push(n))}function P\
-n(e,t){var n=Lr(4);!gt.__s&&na(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,$t.__h.push(\
+his,i,a,l);return f?p||d:p}return!f||d}))),r.__}function Ze(e,t){var n=Or(3)\
+;!gt.__s&&na(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,At.__H.__h.push(n))}function P\
+n(e,t){var n=Or(4);!gt.__s&&na(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,At.__h.push(\
 n))}function ze(e){return Ss=5,Jt(function(){return{current:e}},[])}function\
- Jt(e,t){var n=Lr(7);return na(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Bo\
-(){for(var e=Lr(11),t=$t.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=[\
+ Jt(e,t){var n=Or(7);return na(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Bo\
+(){for(var e=Or(11),t=At.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=[\
 "P0",0]);o&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function yu(e){for(var\
- t,n=[],o=function(){try{Or(t)}catch(r){e?gt.__e(r,{__:(t=t.__P)&&t.__v}):(t\
+ t,n=[],o=function(){try{Lr(t)}catch(r){e?gt.__e(r,{__:(t=t.__P)&&t.__v}):(t\
 .__c=function(){throw r},n.push(t))}};t=Ps.shift();)o();Ps=n}function np(){v\
-ar e;do for(yu(1);e=hu.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Or),\
+ar e;do for(yu(1);e=hu.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Lr),\
 t.__h.some(ta),t.__h=[]}catch(n){t.__h=[],gt.__e(n,e.__v)}}while(Ps.length)}\
-gt.__k=yu,gt.__r=function(e){uu&&uu(e);var t=e.__c,n=t.__H;n&&($t==t?t.__h=[\
-]:(n.__h.some(Or),n.__h.some(ta)),n.__h=[],n.__.some(function(o){o.__N&&(o._\
-_=o.__N),o.u=o.__N=void 0})),$t=t,gu=0},gt.diffed=function(e){cu&&cu(e);var \
+gt.__k=yu,gt.__r=function(e){uu&&uu(e);var t=e.__c,n=t.__H;n&&(At==t?t.__h=[\
+]:(n.__h.some(Lr),n.__h.some(ta)),n.__h=[],n.__.some(function(o){o.__N&&(o._\
+_=o.__N),o.u=o.__N=void 0})),At=t,gu=0},gt.diffed=function(e){cu&&cu(e);var \
 t=e.__c;t&&t.__H&&(t.__H.__h.length&&pu(hu.push(t)),t.__H.__.some(function(n\
-){n.u&&(n.__H=n.u)})),$t=null},gt.__c=function(e,t){t.some(function(n){try{n\
-.__h.some(Or),n.__h=n.__h.filter(function(o){return!o.__||ta(o)})}catch(o){n\
+){n.u&&(n.__H=n.u)})),At=null},gt.__c=function(e,t){t.some(function(n){try{n\
+.__h.some(Lr),n.__h=n.__h.filter(function(o){return!o.__||ta(o)})}catch(o){n\
 .__h=[function(){throw o}]}}),du&&du(e,t)},gt.unmount=function(e){fu&&fu(e);\
 var t,n,o=e.__c;o&&o.__H&&(o.__H.__.some(function(r){try{if(r.__P&&r.__c){if\
 (n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,p\
-u(Ps.push(r))}else Or(r)}catch(i){t=i}}),o.__H=void 0,t&&gt.__e(t,o.__v))};v\
+u(Ps.push(r))}else Lr(r)}catch(i){t=i}}),o.__H=void 0,t&&gt.__e(t,o.__v))};v\
 ar mu=typeof requestAnimationFrame=="function";function op(e){var t=function\
 (){clearTimeout(n),mu&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t\
 ,35),o=mu&&requestAnimationFrame(t)}function pu(e){e!=1&&lu==gt.requestAnima\
-tionFrame||((lu=gt.requestAnimationFrame)||op)(np)}function Or(e){var t=e.__\
+tionFrame||((lu=gt.requestAnimationFrame)||op)(np)}function Lr(e){var t=e.__\
 c;typeof t=="function"&&(e.__c=void 0,t())}function ta(e){e.__c=e.__()}funct\
 ion na(e,t){return!e||e.length!=t.length||t.some(function(n,o){return!ea(n,e\
 [o])})}function bu(e,t){return typeof t=="function"?t(e):t}function vu(e,t){\
@@ -420,15 +420,15 @@ return t===0?e:\`\${e}~\${String(t)}\`}function rt(e){return e.includes("~")\
 ?e.replace(/~[1-9]\\d{0,3}$/,""):e}function st(e){return Number(e.slice(rt(e\
 ).length+1))}var Et=class{#t;#e=new Set;constructor(t){this.#t=t}get value()\
 {return this.#t}set(t){this.#t=t;for(let n of this.#e)n()}listen(t){return t\
-his.#e.add(t),()=>this.#e.delete(t)}};function Ln(e){let[,t]=re({});return P\
+his.#e.add(t),()=>this.#e.delete(t)}};function On(e){let[,t]=re({});return P\
 n(()=>e.listen(()=>t({})),[e]),e.value}var Z=new Et(oa());addEventListener("\
 hashchange",()=>Z.set(oa()));function oa(){let[,e="",t=""]=/^#?([^?]*)\\??(.\
 *)$/s.exec(location.hash)??[];return{path:e.split("/").filter(o=>o!=="").map\
 (rp),query:Object.fromEntries(new URLSearchParams(t))}}function rp(e){try{re\
-turn decodeURIComponent(e)}catch{return e}}function $(e,t={}){let n=Object.e\
+turn decodeURIComponent(e)}catch{return e}}function A(e,t={}){let n=Object.e\
 ntries(t).filter(([,o])=>o!==void 0&&o!=="").map(([o,r])=>\`\${o}=\${encodeU\
 RIComponent(r??"")}\`);return e.map(encodeURIComponent).join("/")+(n.length?\
-\`?\${n.join("&")}\`:"")}function H(e,t={}){return\`#/\${$(e,t)}\`}function \
+\`?\${n.join("&")}\`:"")}function H(e,t={}){return\`#/\${A(e,t)}\`}function \
 W(e){let{path:t,query:n}=Z.value;return H(t,{...n,...e})}function Ke(e,t="pu\
 sh"){history[\`\${t}State\`](null,"",e),Z.set(oa())}var sp=new Intl.NumberFo\
 rmat("en",{maximumFractionDigits:0});function k(e){return sp.format(e).repla\
@@ -443,7 +443,7 @@ Dn(e/1024**n)} \${t[n]??""}\`}function He(e){if(e>0&&e<1)return\`\${Dn(e*1e3\
 (t)} s\`:t<7200?\`\${k(t/60)} min\`:t<172800?\`\${Dn(t/3600)} h\`:\`\${Dn(t/\
 86400)} days\`}function ge(e,t){return e==null?"\\u2013":t(e)}var ra=e=>Stri\
 ng(e).padStart(2,"0");function Dr(e){let t=new Date(e);return[t.getHours(),t\
-.getMinutes(),t.getSeconds()].map(ra).join(":")}function Rt(e){let t=new Dat\
+.getMinutes(),t.getSeconds()].map(ra).join(":")}function Tt(e){let t=new Dat\
 e(e);if(Number.isNaN(t.getTime()))return\`\${e} ms since 1970\`;let n=[t.get\
 FullYear(),t.getMonth()+1,t.getDate()].map(ra).join("-"),o=String(t.getMilli\
 seconds()).padStart(3,"0");return\`\${n} \${Dr(e)}.\${o} \${wu(e)}\`}functio\
@@ -460,14 +460,14 @@ alues(new Uint8Array(16)),t=[...e].map(l=>l.toString(16).padStart(2,"0")).jo\
 in(""),n=(e[8]??0)&63|128,[o,r,i]=[t.slice(0,8),t.slice(8,12),t.slice(13,16)\
 ],a=n.toString(16)+t.slice(18,20);return\`\${o}-\${r}-4\${i}-\${a}-\${t.slic\
 e(20)}\`}};function nn({compact:e,compactedOffset:t,purgeCount:n,erasing:o})\
-{return(e??t??n??o)!==void 0}function Ts(e){return e.some(nn)?"at most ":""}\
+{return(e??t??n??o)!==void 0}function Rs(e){return e.some(nn)?"at most ":""}\
 async function _u(e,{start:t,end:n},o){let[r,i,a]=[e,n,e],l=1/0;for(;r>0&&i>\
 t;){let u=Math.max(t,i-a),f=await o({start:u,end:i},r);f===void 0&&i-u>1?l=u\
 :[r,i]=[r-(f??1),u],a=i>l?Math.ceil((i-l)/2):a*8}return i}var ip="proglog-er\
 ased",Ko={compactAfterMs:0,tombstoneMs:864e5};function jr({isNull:e,produced\
 AtMs:t,headerList:n,headers:o}){return e!==!0||t!==void 0||n!==void 0?!1:o?.\
 [ip]==="true"&&Object.keys(o).length===1}var ap=/\\\\.[^"\\\\]*"\\s*:/,xu=/\\\
-s*:/y;function Re(e){let t=JSON.parse(e);if(!e.includes("\\\\")||!ap.test(e)\
+s*:/y;function Te(e){let t=JSON.parse(e);if(!e.includes("\\\\")||!ap.test(e)\
 )return t;let{numbered:n,names:o}=lp(e);return up(JSON.parse(n),o)}function \
 lp(e){let t=[],[n,o]=["",0];for(let r=e.indexOf('"');r>=0;){let i=r+1;for(;e\
 [i]!=='"';)i+=e[i]==="\\\\"?2:1;i+=1,xu.lastIndex=i,xu.test(e)&&(n+=\`\${e.s\
@@ -478,7 +478,7 @@ lice(o,r)}"\${t.length}"\`,t.push(JSON.parse(e.slice(r,i))),o=i),r=e.indexOf\
 t);r[i]=l,o.push(l)}return n.root}function cp(e,t){let n=Object.entries(e);r\
 eturn Object.fromEntries(n.map(([o,r])=>[t[Number(o)]??"",r]))}var sa=/"[^"\\\
 \\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;function Uo(e){return\
- ku(Re(e),Su(e,1)[0])}function An(e){let{messages:t,jobs:n,...o}=Re(e),r=Su(\
+ ku(Te(e),Su(e,1)[0])}function $n(e){let{messages:t,jobs:n,...o}=Te(e),r=Su(\
 e,3);return{...o,records:(t??n??[]).map((i,a)=>ku(i,r[a]))}}function ku(e,t=\
 ""){let{message:n,isNull:o,encoding:r}=e;return o===!0?{...e,message:"",form\
 :"null"}:typeof n!="string"||e.json?{...e,message:t,form:"JSON"}:{...e,messa\
@@ -488,7 +488,7 @@ ge:n,form:r==="base64"?"bytes":"text"}}function Su(e,t){let n=[],[o,r,i]=[0,\
 (a),i=a;return n}function Pu(e){let t=[],[n,o]=[0,0];for(let{0:r,index:i}of \
 e.matchAll(sa))n===2&&r==="{"&&(o=i),n+=Ns(r),n===2&&r==="}"&&t.push(e.slice\
 (o,i+1));return t.map(r=>r.replace(/[\\r\\n]/g," "))}function Ns(e){return e\
-==="{"||e==="["?1:e==="}"||e==="]"?-1:0}function Cu(e,t=1/0){try{Re(e)}catch\
+==="{"||e==="["?1:e==="}"||e==="]"?-1:0}function Cu(e,t=1/0){try{Te(e)}catch\
 {return}let n=[];for(let{0:r,index:i}of e.matchAll(sa)){if(i>=t)break;n.push\
 (r.slice(0,t-i))}let o=0;return n.map((r,i)=>{let a=Ns(r);o+=a;let l=Ns(n[i+\
 a]??"")===-a,u=a!==0&&l?"":\`
@@ -497,49 +497,49 @@ a]??"")===-a,u=a!==0&&l?"":\`
 '"')?{kind:n[i+1]===":"?"name":"string",text:r}:{kind:"literal",text:r}})}fu\
 nction Mu(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
 =String.fromCharCode(...o).replace(/[^ -~]/g,".");t.push(\`\${n.toString(16)\
-.padStart(4,"0")}  \${Tu(o).padEnd(23)}  \${r}\`)}return t.join(\`
-\`)}function Tu(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
+.padStart(4,"0")}  \${Ru(o).padEnd(23)}  \${r}\`)}return t.join(\`
+\`)}function Ru(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
 in(" ")}function Nu(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
-harCodeAt(0));return Tu(o)+(n.length>t?" \\u2026":"")}var dp=/(?![\\t\\n])[\\\
+harCodeAt(0));return Ru(o)+(n.length>t?" \\u2026":"")}var dp=/(?![\\t\\n])[\\\
 p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function S(e,t=1/0){return e.slice(0,t\
 ).replace(dp,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
-UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Rs="prog\
-log-token",$n=new Et({token:Os(e=>e.getItem(Rs))??"",state:"open"}),Yo=new E\
-t(""),Ru=0;function Ou(){return Ue.wallNow()+Ru}var St=class extends Error{c\
+UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Ts="prog\
+log-token",An=new Et({token:Ls(e=>e.getItem(Ts))??"",state:"open"}),Yo=new E\
+t(""),Tu=0;function Lu(){return Ue.wallNow()+Tu}var St=class extends Error{c\
 ode;outcome;constructor(t={}){super(t.detail??"The node didn't answer."),thi\
 s.code=t.code??"no-answer",this.outcome=t.outcome===void 0?"unknown":t.outco\
 me}};function ht(e){return e instanceof St?e:new St({detail:\`The page can't\
- use the answer: \${String(e)}\`,code:"page"})}function Os(e){try{return e(s\
-essionStorage)}catch{return}}function Lu(e){$n.set({token:e,state:"open"})}f\
-unction Du(){$n.set({token:"",state:"open"}),Os(e=>e.removeItem(Rs)),locatio\
+ use the answer: \${String(e)}\`,code:"page"})}function Ls(e){try{return e(s\
+essionStorage)}catch{return}}function Ou(e){An.set({token:e,state:"open"})}f\
+unction Du(){An.set({token:"",state:"open"}),Ls(e=>e.removeItem(Ts)),locatio\
 n.reload()}async function it(e,t={}){return(await ju(e,t)).body}async functi\
-on ju(e,t){let{token:n,state:o}=$n.value;if(o!=="open")throw new St;let{time\
+on ju(e,t){let{token:n,state:o}=An.value;if(o!=="open")throw new St;let{time\
 outMs:r=15e3,...i}=t,a=new Headers(i.headers);i.body!==void 0&&a.set("Conten\
 t-Type","application/json"),n!==""&&a.set("Authorization",\`Bearer \${encode\
 URI(n)}\`);let l=new AbortController,u=()=>l.abort(),f=Ue.setTimer(r,u);i.si\
 gnal?.addEventListener("abort",u);try{let d={cache:"no-store",redirect:"erro\
-r",signal:l.signal},p=await fetch(e,{...i,...d,headers:a});if(n===$n.value.t\
+r",signal:l.signal},p=await fetch(e,{...i,...d,headers:a});if(n===An.value.t\
 oken&&fp(p,n),p.ok)return{status:p.status,body:await p.blob()};throw new St(\
 await p.json())}catch(d){throw d instanceof St?d:new St}finally{f.cancel(),i\
 .signal?.removeEventListener("abort",u)}}async function Ye(e,t){return it(aw\
-ait Au(e),t)}async function Zo(e,t,n){let o=JSON.stringify({...t,ifNew:!0}),\
-{status:r}=await ju(await Au(e),{method:"PUT",body:o});if(r!==201)throw new \
+ait $u(e),t)}async function Zo(e,t,n){let o=JSON.stringify({...t,ifNew:!0}),\
+{status:r}=await ju(await $u(e),{method:"PUT",body:o});if(r!==201)throw new \
 St({code:"exists",detail:\`\${n} already exists.\`,outcome:"not_applied"})}f\
 unction yo(e){let{code:t,message:n}=ht(e);throw new St({code:t,detail:n,outc\
-ome:"not_applied"})}async function Au(e){try{let{ticket:t}=Re(await(await it\
+ome:"not_applied"})}async function $u(e){try{let{ticket:t}=Te(await(await it\
 ("ticket")).text());return\`\${e}\${e.includes("?")?"&":"?"}ticket=\${encode\
 URIComponent(t)}\`}catch(t){let{code:n}=ht(t);return n==="unsafe-change"||n=\
 =="not-found"?e:yo(t)}}function fp({status:e,ok:t,headers:n},o){let r=Date.p\
-arse(n.get("Date")??"");Number.isNaN(r)||(Ru=r-Ue.wallNow());let i=n.get("X-\
-Proglog-Node");i!==null&&i!==Yo.value&&Yo.set(i),t&&o!==""&&Os(a=>a.setItem(\
-Rs,o)),!(e!==401||$n.value.state!=="open")&&(Os(a=>a.removeItem(Rs)),$n.set(\
-{token:"",state:o===""?"asking":"refused"}))}function Ls(e){$n.value.token==\
+arse(n.get("Date")??"");Number.isNaN(r)||(Tu=r-Ue.wallNow());let i=n.get("X-\
+Proglog-Node");i!==null&&i!==Yo.value&&Yo.set(i),t&&o!==""&&Ls(a=>a.setItem(\
+Ts,o)),!(e!==401||An.value.state!=="open")&&(Ls(a=>a.removeItem(Ts)),An.set(\
+{token:"",state:o===""?"asking":"refused"}))}function Os(e){An.value.token==\
 =""||e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),it(e.currentTarge\
 t.href).catch(t=>new Blob([ht(t).message],{type:"text/plain"})).then(t=>loca\
 tion.assign(URL.createObjectURL(t))))}function bo(e=[],t){let{atMs:n,values:\
 o}=t,i=n-(e.at(-1)?.atMs??n)>45e3?[{atMs:n-1,values:o.map(()=>null)}]:[];ret\
-urn[...e.filter(a=>a.atMs>=n-3e5),...i,t]}function Ar(e,t){return e>=0&&t>0&\
-&t<=45e3?1e3*e/t:null}function $u(e){let t=[],n=[];for(let o of e.split(\`
+urn[...e.filter(a=>a.atMs>=n-3e5),...i,t]}function $r(e,t){return e>=0&&t>0&\
+&t<=45e3?1e3*e/t:null}function Au(e){let t=[],n=[];for(let o of e.split(\`
 \`)){if(!o.startsWith("proglog_append_seconds_bucket{"))continue;let r=/[{,]\
 le="([^"]+)".*\\} (\\d+)/.exec(o);r===null||!o.includes('outcome="applied"')\
 ||(t.push(r[1]==="+Inf"?1/0:Number(r[1])),n.push(Number(r[2])))}return{bound\
@@ -553,12 +553,12 @@ r of e){let i=Math.floor(r.atMs/t)*t;n.set(i,[...n.get(i)??[],r])}let o=(r,i\
 )=>{let a=r.flatMap(({values:l})=>l[i]??[]);return a.length===0?null:ae(a,l=\
 >l)/a.length};return Array.from(n,([r,i])=>({atMs:r,values:(i[0]?.values??[]\
 ).map((a,l)=>o(i,l))})).reverse()}function ae(e,t){return e.reduce((n,o)=>n+\
-t(o),0)}var Iu=50,$r=100;function er(e,t){let n=Ue.wallNow(),o=n-(t?.points.\
+t(o),0)}var Iu=50,Ar=100;function er(e,t){let n=Ue.wallNow(),o=n-(t?.points.\
 at(-1)?.atMs??n),r=new Map(t?.logs.map(({id:l,endOffset:u})=>[l,u])),i=e.map\
-(l=>{let u=Ar(l.endOffset-(r.get(l.id)??0),o);return{...l,rate:u}}),a=Ar(0,o\
+(l=>{let u=$r(l.endOffset-(r.get(l.id)??0),o);return{...l,rate:u}}),a=$r(0,o\
 )===null?null:ae(i,({rate:l})=>l??0);return{logs:i,points:bo(t?.points,{atMs\
-:n,values:[a]})}}function Vr({name:e,id:t},n){return $(["logs",e,"data"],{id\
-:t,...n,consistency:"local"})}async function Xo(e,t,n){return An(await e.tex\
+:n,values:[a]})}}function Vr({name:e,id:t},n){return A(["logs",e,"data"],{id\
+:t,...n,consistency:"local"})}async function Xo(e,t,n){return $n(await e.tex\
 t(Vr(t,n)))}function ia(e,t){return async({start:n,end:o},r)=>Xo(e,t,{from:n\
 ,to:o,limit:r})}async function Er(e,t){let n=await e.read(t),{length:o}=n.re\
 cords,r=Ju(n,e.end);if(o>0&&o<t&&(n.next??0)<r)return Er(e,Math.min(o,Math.f\
@@ -580,26 +580,26 @@ function Qu(e,t,n){let o=Number(/^before:(\\d+)$/.exec(t)?.[1]);return async\
 h.max(1,Math.min(Iu,o-e.startOffset));return Er({read:i,further:a,end:o},l)}\
 }function zu(e,t){return async(n,o)=>{let i={read:async f=>Xo(n,e,t===""?{fr\
 om:-f}:{key:t,last:f}),further:t===""?ia(n,e):void 0};if(o?.next==null)retur\
-n Er(i,$r);let a={from:o.next,key:t,limit:$r},l=await Xo(n,e,a).catch(f=>{if\
+n Er(i,Ar);let a={from:o.next,key:t,limit:Ar},l=await Xo(n,e,a).catch(f=>{if\
 (!(f instanceof St&&f.code==="offset-trimmed"))throw f});if(l===void 0)retur\
-n Er(i,$r);if((l.next??0)<Ju(l))return Er(i,l.records.length||$r);let u=mp([\
-...o.records,...l.records]);return{...l,records:u.slice(-$r)}}}var pp=60,gp=\
+n Er(i,Ar);if((l.next??0)<Ju(l))return Er(i,l.records.length||Ar);let u=mp([\
+...o.records,...l.records]);return{...l,records:u.slice(-Ar)}}}var pp=60,gp=\
 1e4,hp=2e4,Wu=new Et(void 0);document.addEventListener("visibilitychange",()\
 =>{document.hidden||vo()});function vo(){Wu.set(void 0)}var Fr=class{bytes=0\
 ;#t;constructor(t){this.#t=t}async blob(t,n={}){let o=await it(t,{...n,signa\
 l:this.#t});return this.bytes+=o.size,o}async text(t,n){return(await this.bl\
-ob(t,n)).text()}async json(t,n){return Re(await this.text(t,n))}async list(t\
-,n={}){let o=[],r;do{let i=await this.json($(t,{...n,after:r}));o.push(...i[\
+ob(t,n)).text()}async json(t,n){return Te(await this.text(t,n))}async list(t\
+,n={}){let o=[],r;do{let i=await this.json(A(t,{...n,after:r}));o.push(...i[\
 t.at(-1)??""]??[]),r=i.next??void 0}while(r!==void 0);return o}};function J(\
 e,t,n={}){let[,o]=re({}),r=ze({key:e,polled:{}});r.current.key!==e&&(r.curre\
 nt={key:e,polled:{}});let i=r.current;return Ze(()=>{if(n.isPaused!==!0)retu\
 rn yp(t,n,i.polled,a=>{i.polled=a,o({})})},[i,n.isPaused]),n.isPaused===!0?{\
 ...i.polled,isPaused:!0}:i.polled}function yp(e,{everyMs:t=2e3,everyMsMax:n=\
 3e4,weight:o=1,hasRates:r=!1},i,a){let l,u,[f,d]=[0,0],p=()=>{l?.cancel(),u?\
-.abort()},y=async()=>{p();let{signal:x}=u=new AbortController,T=new Fr(x),C=\
-await e(T,i.value).then(ne=>({value:ne,atMs:Ue.wallNow()}),ne=>({...i,proble\
-m:ht(ne)}));if(x.aborted)return;a(i=C),f=C.problem===void 0?0:f+1,d+=1;let O\
-=Math.min(n,o*T.bytes/pp),_=r&&d===1?0:O,j=f>0?Math.min(gp,500*2**f):t,N=Mat\
+.abort()},y=async()=>{p();let{signal:x}=u=new AbortController,R=new Fr(x),C=\
+await e(R,i.value).then(ne=>({value:ne,atMs:Ue.wallNow()}),ne=>({...i,proble\
+m:ht(ne)}));if(x.aborted)return;a(i=C),f=C.problem===void 0?0:f+1,d+=1;let L\
+=Math.min(n,o*R.bytes/pp),_=r&&d===1?0:L,j=f>0?Math.min(gp,500*2**f):t,N=Mat\
 h.max(j,_,document.hidden?hp:0);N<1/0&&(l=Ue.setTimer(N,()=>{y()}))};y();let\
  b=Wu.listen(()=>{y()});return()=>{b(),p()}}function Ds({id:e,name:t},n){let\
  o=n.filter(a=>a.name===t&&a.id!==e);if(o.length===0)return t;let r=n.find(a\
@@ -633,14 +633,14 @@ tion s(e,t,n,o,r,i){t||(t={});var a,l,u=t;if("ref"in u&&typeof e!="function"\
 ,__k:null,__:null,__b:0,__e:null,__c:null,constructor:bp,__v:--vp,__i:-1,__u\
 :0};return(r||i)&&(f.__source=r,f.__self=i),ke.vnode&&ke.vnode(f),f}function\
  Gn({value:e,problem:t,isPaused:n}){return e===void 0&&t===void 0&&n!==!0}fu\
-nction tr(){return s("span",{class:"pending",hidden:!0})}var As=new Et(new M\
-ap);function fn({children:e}){let t=Bo(),n=As.value;return Ze(()=>As.set(n.s\
-et(t,e))),Ze(()=>()=>{n.delete(t),As.set(n)},[]),null}function Ku(){return s\
-("div",{id:"tray",children:[...Ln(As)].map(([e,t])=>s("div",{children:t},e))\
+nction tr(){return s("span",{class:"pending",hidden:!0})}var $s=new Et(new M\
+ap);function fn({children:e}){let t=Bo(),n=$s.value;return Ze(()=>$s.set(n.s\
+et(t,e))),Ze(()=>()=>{n.delete(t),$s.set(n)},[]),null}function Ku(){return s\
+("div",{id:"tray",children:[...On($s)].map(([e,t])=>s("div",{children:t},e))\
 })}var nr=new Et(void 0),Kn=new Et(void 0);Z.listen(()=>{nr.set(void 0),Kn.s\
 et(void 0)});var Uu="Your permissions are still loading.",Yu="The node hasn'\
 t reported your permissions yet.",wp={not_applied:"Nothing was changed.",unk\
-nown:"The change may have been made."};function vt(e,t="write"){let n=$(e===\
+nown:"The change may have been made."};function vt(e,t="write"){let n=A(e===\
 void 0?["dashboard","rights"]:["logs",e,"rights"]),{value:o,problem:r}=J(n,a\
 sync i=>i.json(n),{everyMs:3e4});return o===void 0?r===void 0?Uu:Yu:o[t==="w\
 rite"?"reason":"adminReason"]??void 0}function or({reason:e}){return e===Uu?\
@@ -653,12 +653,12 @@ form"in e?nr.set(e.form):e.question?nr.set({...e.question,change:e.change}):\
 class:e.isDangerous?"danger":e.isPrimary?"primary":void 0,"aria-label":e.lab\
 el,"aria-disabled":t!==void 0||n,title:t,onClick:i=>la(i)||void r(),onKeyDow\
 n:i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),children:e.children})}asy\
-nc function $s(e){let t=new AbortController,n=Z.listen(()=>t.abort());try{le\
+nc function As(e){let t=new AbortController,n=Z.listen(()=>t.abort());try{le\
 t o=await e(new Fr(t.signal));t.signal.aborted||Ke(o)}catch(o){t.signal.abor\
 ted||Kn.set({tone:"bad",text:ht(o).message})}finally{n()}}async function Zu(\
 e){try{return{tone:"good",text:await e()}}catch(t){let{message:n,outcome:o}=\
 ht(t);return{tone:"bad",text:\`\${n} \${wp[o??""]??""}\`}}finally{vo()}}func\
-tion Xu(){let e=Ln(nr),t=Ln(Kn);return s(M,{children:[e&&s(_p,{shown:e}),s("\
+tion Xu(){let e=On(nr),t=On(Kn);return s(M,{children:[e&&s(_p,{shown:e}),s("\
 div",{id:"result",role:"status",children:t&&s("p",{class:\`notice \${t.tone}\
 \`,children:[s("span",{children:S(t.text,500)}),s("button",{type:"button",on\
 Click:()=>Kn.set(void 0),children:"Dismiss"})]})})]})}function _p({shown:e})\
@@ -686,10 +686,10 @@ rd",id:e.id,"aria-labelledby":t,children:[s("div",{class:"card-head",childre\
 n:[s("h2",{id:t,children:e.title}),e.tools&&s("div",{class:"row",children:e.\
 tools})]}),e.children]})}function Ce(e){return s("dl",{class:e.as,children:e\
 .facts.map(([t,n,o])=>s("div",{children:[s("dt",{children:t}),s("dd",{class:\
-o||void 0,children:n})]}))})}function Oe({tone:e="plain",children:t}){return\
+o||void 0,children:n})]}))})}function Le({tone:e="plain",children:t}){return\
  s("span",{class:\`chip \${e}\`,children:t})}function on({of:e}){let t=e.len\
 gth>0?e:[{tone:"good",text:"OK"}];return s("span",{class:"chips",children:t.\
-map(({tone:n,text:o})=>s(Oe,{tone:n,children:o}))})}function rr(e){let{lag:t\
+map(({tone:n,text:o})=>s(Le,{tone:n,children:o}))})}function rr(e){let{lag:t\
 ,deleted:n=0}=e;return s(M,{children:[ge(t,k),n>0&&s("small",{children:[s("b\
 r",{}),"+ ",k(n)," deleted"]})]})}function Un(e){let{path:t,query:n}=Z.value\
 ;return s("nav",{class:"tabs","aria-label":"Parts of this page",children:e.t\
@@ -702,7 +702,7 @@ ue",children:t}):s("a",{class:"button",href:e,children:t})}function B(e){let\
 de==="no-answer"&&n!==void 0)return null;let o=s("p",{class:"notice warn",ro\
 le:"status",children:[s("strong",{children:["Can't ",n===void 0?"show":"upda\
 te"," ",e.what,"."]})," ",S(t.message,500)]});return n===void 0?o:s(fn,{chil\
-dren:o})}function wt({at:e}){return s("time",{dateTime:e,title:e,children:Rt\
+dren:o})}function wt({at:e}){return s("time",{dateTime:e,title:e,children:Tt\
 (Date.parse(e))})}function sr(e){let[t,n]=re(""),o=ze(-1/0);return Ze(()=>{l\
 et r=Math.max(0,o.current+e.everyMs-Ue.now()),i=Ue.setTimer(r,()=>{e.text!==\
 ""&&(o.current=Ue.now()),n(e.text)});return()=>i.cancel()},[e.text]),s("p",{\
@@ -735,14 +735,14 @@ String(l)):Number(l)-a;return e.map(a=>({row:a,place:o(a)})).sort((a,l)=>r*i\
 k:r}=e;if(r===void 0)return ec(e);let a=t===n==(n==="Name")?"ascending":"des\
 cending",l=t===n||t===\`-\${n}\`;return s("th",{scope:"col",class:\`sorts \$\
 {o??""}\`,"aria-sort":l?a:void 0,children:s("a",{href:W({sort:t===n?\`-\${n}\
-\`:n,page:""}),children:n})})}var Ot={logs:2,cursors:2,queues:3,topics:3,det\
+\`:n,page:""}),children:n})})}var Lt={logs:2,cursors:2,queues:3,topics:3,det\
 ails:3,floors:3,formatEntries:3,cursorTerms:3,separateProducers:3,describedB\
 ackups:3,groups:4,schedules:4,holes:4,wipes:4,bucket:4,compression:4,newerQu\
 eues:4,producerDigests:4,statedFormat:4,uniqueSchedules:5,jobOutcomes:5,prov\
 isionalQueues:5,notedJobs:5,bucketNotes:5,losses:5,atomicAppends:5,recoverie\
 s:6,jobOptions:6,chainedAppends:7,newerGroupsRefused:7,queueEvents:7,keyPage\
-s:8,wideKeys:9};var qr=1440*60*1e3,En={since:3,format:Ot.queues},Es={since:4\
-,format:Ot.newerQueues},ir={attempts:{kind:"count",range:{minimum:1,maximum:\
+s:8,wideKeys:9};var qr=1440*60*1e3,En={since:3,format:Lt.queues},Es={since:4\
+,format:Lt.newerQueues},ir={attempts:{kind:"count",range:{minimum:1,maximum:\
 1e3},default:5,...En,flag:{name:"attempts",help:"maximum attempts per job"},\
 title:"Attempts"},backoffMs:{kind:"duration",range:{minimum:0,maximum:qr},de\
 fault:1e3,...En,flag:{name:"backoff",help:"initial retry delay, such as 1s"}\
@@ -764,9 +764,9 @@ e:{minimum:1,maximum:qr},default:1e3,...Es,flag:{name:"starts-per",help:"the\
  period of --starts-max, such as 1s"},title:"Rate limit window"},only:{kind:\
 "choice",choices:{all:"all",newest:"only the newest"},default:"all",...Es,fl\
 ag:{name:"only",help:"all, or newest job of a key"},title:"Jobs run per key"\
-},priorities:{kind:"switch",default:!1,since:6,format:Ot.jobOptions,flag:{na\
+},priorities:{kind:"switch",default:!1,since:6,format:Lt.jobOptions,flag:{na\
 me:"priorities",help:"start urgent jobs first"},title:"Priorities"},events:{\
-kind:"log",default:null,since:7,format:Ot.queueEvents,flag:{name:"events",he\
+kind:"log",default:null,since:7,format:Lt.queueEvents,flag:{name:"events",he\
 lp:"log for events; --no-events: none"}}},Cp=Object.keys(ir);function ca(...\
 e){let t=new Set([...e,...Cp]);return Array.from(t,n=>({name:n,...ir[n]}))}f\
 unction tc(e){let t=ca().filter(e);return Object.fromEntries(t.map(n=>[n.nam\
@@ -782,11 +782,11 @@ choices:fa},{name:"compact",title:"Compaction",choices:fa},{name:"compactAft\
 erMs",title:"Compact after",...sc},{name:"tombstoneMs",title:"Tombstone rete\
 ntion",...sc},{name:"localMs",title:"Local retention by age",...ic,hasNoLimi\
 t:!0},{name:"localBytes",title:"Local retention by size",...ac,hasNoLimit:!0\
-}];function Tp(e){let{name:t,title:n,kind:o}=e;if(!("range"in e))return{name\
+}];function Rp(e){let{name:t,title:n,kind:o}=e;if(!("range"in e))return{name\
 :t,title:n,choices:e.kind==="choice"?Object.entries(e.choices):fa};let{range\
 :r}=e;return{name:t,title:n,range:r,hasNoLimit:o==="limit",...o==="duration"\
 &&{units:Hr}}}var ga=ca("attempts","leaseMs").flatMap(({title:e,...t})=>e===\
-void 0?[]:[Tp({...t,title:e})]).sort((e,t)=>+("choices"in e)-+("choices"in t\
+void 0?[]:[Rp({...t,title:e})]).sort((e,t)=>+("choices"in e)-+("choices"in t\
 )),ha=[{name:"everyMs",title:"Every",range:rc,units:Hr}];function ya(e,t=[])\
 {return t.find(([,n])=>e%n===0)??["",1]}function mn(e){return ma(e,Hr)}funct\
 ion ma(e,t){let[n,o]=ya(e,e===0?[]:t);return\`\${k(e/o)} \${e===o?n.replace(\
@@ -799,11 +799,11 @@ nge:o,units:r,hasNoLimit:i=!1}=e;if((r!==void 0||Number.isInteger(t))&&t>=o.\
 minimum&&t<=o.maximum||t===0&&i)return;let l=\`from \${ma(o.minimum,r)} to \$\
 {ma(o.maximum,r)}\`;return\`\${n} must be \${i&&o.minimum>0?"0, or ":""}\${l\
 }.\`}function Yn({fields:e,values:t}){return s("div",{class:"settings",child\
-ren:e.map(n=>s(Rp,{field:n,value:t[n.name]}))})}function Rp(e){let{field:t,v\
+ren:e.map(n=>s(Tp,{field:n,value:t[n.name]}))})}function Tp(e){let{field:t,v\
 alue:n}=e,o=Bo();return s("div",{children:[s("label",{for:o,children:t.title\
 }),"choices"in t?s("select",{id:o,name:t.name,children:t.choices.map(([r,i])\
-=>s("option",{value:String(r),selected:r===n,children:i}))}):s(Op,{id:o,fiel\
-d:t,value:typeof n=="number"?n:void 0})]})}function Op(e){let{id:t,field:n,v\
+=>s("option",{value:String(r),selected:r===n,children:i}))}):s(Lp,{id:o,fiel\
+d:t,value:typeof n=="number"?n:void 0})]})}function Lp(e){let{id:t,field:n,v\
 alue:o}=e,{name:r,title:i,units:a,hasNoLimit:l=!1}=n,[,u]=ya(o??0,a);return \
 s(M,{children:[s("div",{class:"quantity",children:[s("input",{id:t,name:r,ty\
 pe:"number",min:0,step:a?"any":1,required:o!==void 0,placeholder:o===void 0?\
@@ -827,20 +827,20 @@ sal:t,children:"Create a schedule"})}function mc(e){let{log:t,refusal:n,sche\
 dule:o}=e,{name:r,cron:i,timeZone:a,everyMs:l}=o,u=async p=>{let y=await ba(\
 t,r);if(y===void 0)throw Zn(\`The schedule \${r} was deleted.\`);return\`Cha\
 nged the schedule \${r}. \${await pc(t,p,y)}\`},f=s(M,{children:[s(gc,{cron:\
-i,timeZone:a,everyMs:l}),s(Lp,{log:t,name:r}),s("p",{class:"note",children:"\
+i,timeZone:a,everyMs:l}),s(Op,{log:t,name:r}),s("p",{class:"note",children:"\
 A program that declares it at startup will change it back."})]}),d=\`Change \
 the schedule \${S(r)}\`;return s(we,{form:{title:d,body:f,verb:"Save",submit\
 :u},refusal:n,label:\`Change \${S(r)}\`,children:"Change"})}async function b\
-a(e,t){let n=$(["logs",e.name,"schedules"],{logId:e.id,schedule:t}),o=await \
-it(n).catch(yo),[r]=Re(await o.text()).schedules;if(r===void 0||r.content!==\
+a(e,t){let n=A(["logs",e.name,"schedules"],{logId:e.id,schedule:t}),o=await \
+it(n).catch(yo),[r]=Te(await o.text()).schedules;if(r===void 0||r.content!==\
 void 0)return r;throw Zn("A member runs a release that is too old for this. \
 Upgrade it first.")}async function pc(e,t,{name:n,key:o,content:r=dc}){let i\
 =fe(t,"kind")==="cron"?{cron:fe(t,"cron").trim(),timeZone:fe(t,"timeZone").t\
 rim()}:Xn(t,{fields:ha,values:{}}),a=uc(t,"value"),l=uc(t,"key"),u=fe(t,"as"\
 ),f=JSON.stringify({...i,...r,...a!==void 0&&{message:yc(a)},...u!==""&&{jso\
-n:u==="json"},key:l===""?n:l??o,encoding:"base64",logId:e.id}),d=$(["logs",e\
+n:u==="json"},key:l===""?n:l??o,encoding:"base64",logId:e.id}),d=A(["logs",e\
 .name,"schedules",n]),p=await Ye(d,{method:"PUT",body:f});return\`Its next r\
-un is at \${Rt(Re(await p.text()).nextMs)}.\`}function uc(e,t){return e.quer\
+un is at \${Tt(Te(await p.text()).nextMs)}.\`}function uc(e,t){return e.quer\
 ySelector(\`[name=\${t}][data-edited]\`)?.value}function cc({currentTarget:e\
 }){e.setAttribute("data-edited","")}function gc({cron:e,timeZone:t=zt,everyM\
 s:n=36e5}){let[o,r]=re(e===void 0?"interval":"cron");return s(M,{children:[s\
@@ -851,7 +851,7 @@ ron"?s("div",{class:"settings",children:[s("label",{children:["Cron rule",s(\
 "input",{name:"cron",...Vs,required:!0,placeholder:"0 9 * * 1-5",defaultValu\
 e:e})]}),s("label",{children:["Time zone",s("input",{name:"timeZone",...Vs,r\
 equired:!0,defaultValue:t})]})]}):s(Yn,{fields:ha,values:{everyMs:n}})]})}fu\
-nction Lp({log:e,name:t}){let n=J(t,async()=>ba(e,t),{everyMs:1/0}),{content\
+nction Op({log:e,name:t}){let n=J(t,async()=>ba(e,t),{everyMs:1/0}),{content\
 :o,key:r=""}=n.value??{};return o===void 0?s(B,{of:n,what:"its record"}):s(h\
 c,{content:o,recordKey:r})}function hc(e){let t=Dp(e.content.message),[n,o]=\
 re(e.content.json?"json":"text");return s(M,{children:[s("div",{class:"setti\
@@ -865,13 +865,13 @@ ry value, kept unless you type here":"",defaultValue:t,onInput:cc})]})]})}fu\
 nction yc(e){return btoa(Array.from(new TextEncoder().encode(e),t=>String.fr\
 omCharCode(t)).join(""))}function Dp(e){let t=new TextDecoder().decode(Uint8\
 Array.from(atob(e),n=>n.charCodeAt(0)));return yc(t)===e?t:void 0}var jp=50,\
-bc=30,va=[{title:"Rule",kind:"wide",cell:e=>s($p,{...e})},{title:"Next run",\
+bc=30,va=[{title:"Rule",kind:"wide",cell:e=>s(Ap,{...e})},{title:"Next run",\
 kind:"long",cell:({nextMs:e})=>vc(e),rank:({nextMs:e})=>-e},{title:"Last run\
 ",kind:"long",cell:({lastMs:e})=>vc(e)},{title:"Last record",kind:"number",c\
 ell:({log:e,lastOffset:t})=>t===null?"\\u2013":s("a",{href:H(["logs",e],{fro\
 m:t,record:t}),children:k(t)})}];function Fs(e){let{log:t}=e,{from:n}=Z.valu\
-e.query,o={logId:t.id,after:n,limit:jp},r=$(["logs",t.name,"schedules"],o),i\
-=J(r,async u=>u.json(r)),a=[{title:"Name",cell:u=>s(Ap,{...u})},...va,{title\
+e.query,o={logId:t.id,after:n,limit:jp},r=A(["logs",t.name,"schedules"],o),i\
+=J(r,async u=>u.json(r)),a=[{title:"Name",cell:u=>s($p,{...u})},...va,{title\
 :"Actions",kind:"actions",cell:u=>s(M,{children:[s(wa,{...e,name:u.name}),s(\
 mc,{...e,schedule:u}),s(Ep,{...e,name:u.name})]})}],l=i.value?.next??void 0;\
 return s(te,{id:"schedules",title:"Schedules",tools:s(fc,{...e}),children:[s\
@@ -881,17 +881,17 @@ og has no \${n===void 0?"":"more "}schedules.\`}),(n!==void 0||l!==void 0)&&\
 s("div",{class:"card-foot",children:[s(ye,{to:n!==void 0&&W({from:""}),child\
 ren:"First"}),s(ye,{to:l!==void 0&&W({from:l}),children:"Next"})]})]})}funct\
 ion vc(e){return e===null?"\\u2013":s(wt,{at:new Date(e).toISOString()})}fun\
-ction Ap({name:e,key:t}){let n=S(t,bc)+(t.length>bc?"\\u2026":"");return s(M\
+ction $p({name:e,key:t}){let n=S(t,bc)+(t.length>bc?"\\u2026":"");return s(M\
 ,{children:[S(e)," ",t!==e&&s("span",{class:"sub",children:["key ",n]})]})}f\
-unction $p({cron:e,timeZone:t="UTC",everyMs:n=0}){return e===void 0?s(M,{chi\
+unction Ap({cron:e,timeZone:t="UTC",everyMs:n=0}){return e===void 0?s(M,{chi\
 ldren:["every ",mn(n)]}):s(M,{children:[s("code",{children:S(e,200)})," ",s(\
 "span",{class:"sub",children:S(t)})]})}function wa({log:e,refusal:t,name:n})\
 {let o=ze(void 0);return s(we,{change:async()=>{let i=JSON.stringify({logId:\
-e.id,idempotencyKey:o.current??=Ms.uuid()}),a=$(["logs",e.name,"schedules",n\
-,"run"]),l=await it(a,{method:"POST",body:i}),{offset:u}=Re(await l.text());\
+e.id,idempotencyKey:o.current??=Ms.uuid()}),a=A(["logs",e.name,"schedules",n\
+,"run"]),l=await it(a,{method:"POST",body:i}),{offset:u}=Te(await l.text());\
 return o.current=void 0,\`Appended a run of \${n} at offset \${k(u)}. The sc\
 hedule is unchanged.\`},refusal:t,label:\`Run now: \${S(n)}\`,children:"Run \
-now"})}function Ep({log:e,refusal:t,name:n}){let o=S(n),r=async()=>{let a=$(\
+now"})}function Ep({log:e,refusal:t,name:n}){let o=S(n),r=async()=>{let a=A(\
 ["logs",e.name,"schedules",n],{logId:e.id});return await Ye(a,{method:"DELET\
 E"}),\`Deleted the schedule \${o}.\`},i=s("p",{children:"Its records stay in\
  the log. A program that declares it at startup will create it again."});ret\
@@ -901,7 +901,7 @@ urn s(we,{change:r,refusal:t,label:\`Delete \${o}\`,question:{title:\`Delete\
 ({log:e,name:t})=>s(M,{children:[s("a",{href:_c(e),children:S(t)}),s("span",\
 {class:"sub",children:S(e)})]}),rank:({name:e})=>e},...va,{title:"Actions",k\
 ind:"actions",cell:e=>s(Ip,{row:e})}],Fp=async(e,t)=>{let n=await e.list(["l\
-ogs"]);return{logs:n,survey:await Gu(n,async({name:r,id:i})=>{let a=$(["logs\
+ogs"]);return{logs:n,survey:await Gu(n,async({name:r,id:i})=>{let a=A(["logs\
 ",r,"schedules"],{logId:i,limit:wc});return e.json(a).catch(l=>{if(!["unknow\
 n-log","permission-denied"].includes(ht(l).code))throw l;return{schedules:[]\
 ,next:null}})},t?.survey)}};function xc(){let e=J("schedules",Fp,{everyMs:5e\
@@ -923,7 +923,7 @@ ction kc({codes:e}){let t=Jr()?.findings??[];return s(Qr,{findings:t.filter(\
 ({code:n})=>e.includes(n))})}function Qr({findings:e}){return e.length===0?n\
 ull:s(te,{id:"findings",title:"Findings",children:s("ul",{class:"card-body",\
 children:e.map(({code:t,severity:n,detail:o,action:r})=>s("li",{children:[s(\
-Oe,{tone:qp[n],children:t})," ",S(o),s("span",{class:"sub",children:S(r)})]}\
+Le,{tone:qp[n],children:t})," ",S(o),s("span",{class:"sub",children:S(r)})]}\
 ))})})}function Sc(e){return e?.findings.filter(({code:t})=>/^(bucket|backup\
 |local)-/.test(t))??[]}function Pc(){let[e,t]=re(!1),n=Jr(e),o=Sc(n),r=n!==v\
 oid 0&&!n.bucket&&o.length===0;return Ze(()=>t(r),[r]),s(M,{children:[o.some\
@@ -933,12 +933,12 @@ s at the end of this page."]})}),s(Qr,{findings:o})]})}function Cc({of:e}){i\
 f(e?.bucket===void 0)return null;let{address:t,backupLagMs:n,pendingBytes:o,\
 verifiedAt:r}=e.bucket,i=Sc(e).find(({severity:f})=>f!=="info"),a=e.findings\
 .some(({code:f})=>f==="backup-behind"),l=n===0?"up to date":\`\${He(n??0)} b\
-ehind\`,u=i?s(Oe,{tone:i.severity==="error"?"bad":"warn",children:i.code}):e\
-.source==="leader"&&s(Oe,{tone:"good",children:"OK"});return s(te,{id:"bucke\
+ehind\`,u=i?s(Le,{tone:i.severity==="error"?"bad":"warn",children:i.code}):e\
+.source==="leader"&&s(Le,{tone:"good",children:"OK"});return s(te,{id:"bucke\
 t",title:"Bucket",tools:u,children:s("div",{class:"card-body",children:s(Ce,\
 {as:"list",facts:[["Address",s("code",{children:S(t)})],["Backup",n===null?"\
 the leader reports none":l,a&&"warn"],["Segments to upload",ge(o,Xe)],["Last\
- verified",r?Rt(Date.parse(r)):"not yet"]]})})})}function Mc(e,t){if(t.every\
+ verified",r?Tt(Date.parse(r)):"not yet"]]})})})}function Mc(e,t){if(t.every\
 (({localOffset:l})=>l===void 0))return[];let{localMs:n=0,localBytes:o=0,loca\
 lOffset:r}=e,i=Xe(ae(t,l=>l.localBytesUsed??l.bytes)),a=t.length===1?\`, fro\
 m offset \${ge(r,k)}\`:"";return[["Local retention by age",n===0?"no limit":\
@@ -946,26 +946,26 @@ mn(n)],["Local retention by size",o===0?"no limit":Xe(o)],["Local disk usage\
 ",\`\${i} of \${Xe(ae(t,({bytes:l})=>l))}\${a}\`]]}var Hp="uplot",Jp="u-hz",\
 Qp="u-vt",zp="u-title",Wp="u-wrap",Bp="u-under",Gp="u-over",Kp="u-axis",xo="\
 u-off",Up="u-select",Yp="u-cursor-x",Zp="u-cursor-y",Xp="u-cursor-pt",eg="u-\
-legend",tg="u-live",ng="u-inline",og="u-series",rg="u-marker",Tc="u-label",s\
+legend",tg="u-live",ng="u-inline",og="u-series",rg="u-marker",Rc="u-label",s\
 g="u-value",Wr="width",Br="height";var Nc="bottom",lr="left",_a="right",Va="\
-#000",Rc=Va+"0",xa="mousemove",Oc="mousedown",ka="mouseup",Lc="mouseenter",D\
-c="mouseleave",jc="dblclick",ig="resize",ag="scroll",Ac="change",Qs="dppxcha\
-nge",Fa="--",gr=typeof window<"u",Ta=gr?document:null,cr=gr?window:null,lg=g\
+#000",Tc=Va+"0",xa="mousemove",Lc="mousedown",ka="mouseup",Oc="mouseenter",D\
+c="mouseleave",jc="dblclick",ig="resize",ag="scroll",$c="change",Qs="dppxcha\
+nge",Fa="--",gr=typeof window<"u",Ra=gr?document:null,cr=gr?window:null,lg=g\
 r?navigator:null,Se,Is;function Na(){let e=devicePixelRatio;Se!=e&&(Se=e,Is&\
-&Oa(Ac,Is,Na),Is=matchMedia(\`(min-resolution: \${Se-.001}dppx) and (max-res\
-olution: \${Se+.001}dppx)\`),ko(Ac,Is,Na),cr.dispatchEvent(new CustomEvent(Q\
+&La($c,Is,Na),Is=matchMedia(\`(min-resolution: \${Se-.001}dppx) and (max-res\
+olution: \${Se+.001}dppx)\`),ko($c,Is,Na),cr.dispatchEvent(new CustomEvent(Q\
 s)))}function Bt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)\
-}}function Ra(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ve(\
-e,t,n){e.style[t]=n+"px"}function pn(e,t,n,o){let r=Ta.createElement(e);retu\
+}}function Ta(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ve(\
+e,t,n){e.style[t]=n+"px"}function pn(e,t,n,o){let r=Ra.createElement(e);retu\
 rn t!=null&&Bt(r,t),n?.insertBefore(r,o),r}function rn(e,t){return pn("div",\
-e,t)}var $c=new WeakMap;function Cn(e,t,n,o,r){let i="translate("+t+"px,"+n+\
-"px)",a=$c.get(e);i!=a&&(e.style.transform=i,$c.set(e,i),t<0||n<0||t>o||n>r?\
-Bt(e,xo):Ra(e,xo))}var Ec=new WeakMap;function Vc(e,t,n){let o=t+n,r=Ec.get(\
+e,t)}var Ac=new WeakMap;function Cn(e,t,n,o,r){let i="translate("+t+"px,"+n+\
+"px)",a=Ac.get(e);i!=a&&(e.style.transform=i,Ac.set(e,i),t<0||n<0||t>o||n>r?\
+Bt(e,xo):Ta(e,xo))}var Ec=new WeakMap;function Vc(e,t,n){let o=t+n,r=Ec.get(\
 e);o!=r&&(Ec.set(e,o),e.style.background=t,e.style.borderColor=n)}var Fc=new\
  WeakMap;function Ic(e,t,n,o){let r=t+""+n,i=Fc.get(e);r!=i&&(Fc.set(e,r),e.\
 style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.\
 style.marginTop=o?-n/2+"px":0)}var Ia={passive:!0},ug={...Ia,capture:!0};fun\
-ction ko(e,t,n,o){t.addEventListener(e,n,o?ug:Ia)}function Oa(e,t,n,o){t.rem\
+ction ko(e,t,n,o){t.addEventListener(e,n,o?ug:Ia)}function La(e,t,n,o){t.rem\
 oveEventListener(e,n,Ia)}gr&&Na();function gn(e,t,n,o){let r;n=n||0,o=o||t.l\
 ength-1;let i=o<=2147483647;for(;o-n>1;)r=i?n+o>>1:Gt((n+o)/2),t[r]<e?n=r:o=\
 r;return e-t[n]<=t[o]-e?n:o}function pd(e){return(n,o,r)=>{let i=-1,a=-1;for\
@@ -973,7 +973,7 @@ r;return e-t[n]<=t[o]-e?n:o}function pd(e){return(n,o,r)=>{let i=-1,a=-1;for\
 ;break}return[i,a]}}var gd=e=>e!=null,hd=e=>e!=null&&e>0,Bs=pd(gd),cg=pd(hd)\
 ;function dg(e,t,n,o=0,r=!1){let i=r?cg:Bs,a=r?hd:gd;[t,n]=i(e,t,n);let l=e[\
 t],u=e[t];if(t>-1)if(o==1)l=e[t],u=e[n];else if(o==-1)l=e[n],u=e[t];else for\
-(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<l?l=d:d>u&&(u=d))}return[l??Le,u??-Le\
+(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<l?l=d:d>u&&(u=d))}return[l??Oe,u??-Oe\
 ]}function Gs(e,t,n,o){let r=Jc(e),i=Jc(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*\
 =n));let a=n==10?Fn:yd,l=r==1?Gt:sn,u=i==1?sn:Gt,f=l(a(lt(e))),d=u(a(lt(t)))\
 ,p=dr(n,f),y=dr(n,d);return n==10&&(f<0&&(p=De(p,-f)),d<0&&(y=De(y,-d))),o||\
@@ -983,19 +983,19 @@ n==2?(e=p*r,t=y*i):(e=_d(e,p),t=Ks(t,y)),[e,t]}function qa(e,t,n,o){let r=Gs\
  Us(n)?Hc(e,t,n):(Kr.pad=n,Kr.soft=o?0:null,Kr.mode=o?3:0,Hc(e,t,fg))}functi\
 on _e(e,t){return e??t}function mg(e,t,n){for(t=_e(t,0),n=_e(n,e.length-1);t\
 <=n;){if(e[t]!=null)return!0;t++}return!1}function Hc(e,t,n){let o=n.min,r=n\
-.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.hard,-Le),u=_e(r.hard,Le),f=_e(o.sof\
-t,Le),d=_e(r.soft,-Le),p=_e(o.mode,0),y=_e(r.mode,0),b=t-e,x=Fn(b),T=Lt(lt(e\
-),lt(t)),C=Fn(T),O=lt(C-x);(b<1e-24||O>10)&&(b=0,(e==0||t==0)&&(b=1e-24,p==2\
-&&f!=Le&&(i=0),y==2&&d!=-Le&&(a=0)));let _=b||T||1e3,j=Fn(_),N=dr(10,Gt(j)),\
+.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.hard,-Oe),u=_e(r.hard,Oe),f=_e(o.sof\
+t,Oe),d=_e(r.soft,-Oe),p=_e(o.mode,0),y=_e(r.mode,0),b=t-e,x=Fn(b),R=Ot(lt(e\
+),lt(t)),C=Fn(R),L=lt(C-x);(b<1e-24||L>10)&&(b=0,(e==0||t==0)&&(b=1e-24,p==2\
+&&f!=Oe&&(i=0),y==2&&d!=-Oe&&(a=0)));let _=b||R||1e3,j=Fn(_),N=dr(10,Gt(j)),\
 ne=_*(b==0?e==0?.1:1:i),F=De(_d(e-ne,N/10),24),ie=e>=f&&(p==1||p==3&&F<=f||p\
-==2&&F>=f)?f:Le,U=Lt(l,F<ie&&e>=ie?ie:hn(ie,F)),le=_*(b==0?t==0?.1:1:a),Y=De\
-(Ks(t+le,N/10),24),D=t<=d&&(y==1||y==3&&Y>=d||y==2&&Y<=d)?d:-Le,X=hn(u,Y>D&&\
-t<=D?D:Lt(D,Y));return U==X&&U==0&&(X=100),[U,X]}var pg=new Intl.NumberForma\
+==2&&F>=f)?f:Oe,U=Ot(l,F<ie&&e>=ie?ie:hn(ie,F)),le=_*(b==0?t==0?.1:1:a),Y=De\
+(Ks(t+le,N/10),24),D=t<=d&&(y==1||y==3&&Y>=d||y==2&&Y<=d)?d:-Oe,X=hn(u,Y>D&&\
+t<=D?D:Ot(D,Y));return U==X&&U==0&&(X=100),[U,X]}var pg=new Intl.NumberForma\
 t(gr?lg.language:"en-US"),Ja=e=>pg.format(e),Kt=Math,Js=Kt.PI,lt=Kt.abs,Gt=K\
-t.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min,Lt=Kt.max,dr=Kt.pow,Jc=Kt.sign,Fn=K\
-t.log10,yd=Kt.log2,gg=(e,t=1)=>Kt.sinh(e)*t,Sa=(e,t=1)=>Kt.asinh(e/t),Le=1/0\
-;function Qc(e){return(Fn((e^e>>31)-(e>>31))|0)+1}function La(e,t,n){return \
-hn(Lt(e,t),n)}function bd(e){return typeof e=="function"}function me(e){retu\
+t.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min,Ot=Kt.max,dr=Kt.pow,Jc=Kt.sign,Fn=K\
+t.log10,yd=Kt.log2,gg=(e,t=1)=>Kt.sinh(e)*t,Sa=(e,t=1)=>Kt.asinh(e/t),Oe=1/0\
+;function Qc(e){return(Fn((e^e>>31)-(e>>31))|0)+1}function Oa(e,t,n){return \
+hn(Ot(e,t),n)}function bd(e){return typeof e=="function"}function me(e){retu\
 rn bd(e)?e:()=>e}var hg=()=>{},vd=e=>e,wd=(e,t)=>t,yg=e=>null,zc=e=>!0,Wc=(e\
 ,t)=>e==t,bg=/\\.\\d*?(?=9{6,}|0{6,})/gm,So=e=>{if(kd(e)||to.has(e))return e\
 ;let t=\`\${e}\`,n=t.match(bg);if(n==null)return e;let o=n[0].length-1;if(t.\
@@ -1020,28 +1020,28 @@ guments;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=Sd&&(Us(e[r\
 e,t,n){for(let o=0,r,i=-1;o<t.length;o++){let a=t[o];if(a>i){for(r=a-1;r>=0&\
 &e[r]==null;)e[r--]=null;for(r=a+1;r<n&&e[r]==null;)e[i=r++]=null}}}function\
  Cg(e,t){if(Ng(e)){let a=e[0].slice();for(let l=1;l<e.length;l++)a.push(...e\
-[l].slice(1));return Rg(a[0])||(a=Tg(a)),a}let n=new Set;for(let a=0;a<e.len\
+[l].slice(1));return Tg(a[0])||(a=Rg(a)),a}let n=new Set;for(let a=0;a<e.len\
 gth;a++){let u=e[a][0],f=u.length;for(let d=0;d<f;d++)n.add(u[d])}let o=[Arr\
 ay.from(n).sort((a,l)=>a-l)],r=o[0].length,i=new Map;for(let a=0;a<r;a++)i.s\
 et(o[0][a],a);for(let a=0;a<e.length;a++){let l=e[a],u=l[0];for(let f=1;f<l.\
 length;f++){let d=l[f],p=Array(r).fill(void 0),y=t?t[a][f]:kg,b=[];for(let x\
-=0;x<d.length;x++){let T=d[x],C=i.get(u[x]);T===null?y!=xg&&(p[C]=T,y==Sg&&b\
-.push(C)):p[C]=T}Pg(p,b,r),o.push(p)}}return o}var Mg=typeof queueMicrotask>\
-"u"?e=>Promise.resolve().then(e):queueMicrotask;function Tg(e){let t=e[0],n=\
+=0;x<d.length;x++){let R=d[x],C=i.get(u[x]);R===null?y!=xg&&(p[C]=R,y==Sg&&b\
+.push(C)):p[C]=R}Pg(p,b,r),o.push(p)}}return o}var Mg=typeof queueMicrotask>\
+"u"?e=>Promise.resolve().then(e):queueMicrotask;function Rg(e){let t=e[0],n=\
 t.length,o=Array(n);for(let i=0;i<o.length;i++)o[i]=i;o.sort((i,a)=>t[i]-t[a\
 ]);let r=[];for(let i=0;i<e.length;i++){let a=e[i],l=Array(n);for(let u=0;u<\
 n;u++)l[u]=a[o[u]];r.push(l)}return r}function Ng(e){let t=e[0][0],n=t.lengt\
 h;for(let o=1;o<e.length;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t)\
-{for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}return!0}function Rg(e,t=100){l\
+{for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}return!0}function Tg(e,t=100){l\
 et n=e.length;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(\
-;r>=o&&e[r]==null;)r--;if(r<=o)return!0;let i=Lt(1,Gt((r-o+1)/t));for(let a=\
+;r>=o&&e[r]==null;)r--;if(r<=o)return!0;let i=Ot(1,Gt((r-o+1)/t));for(let a=\
 e[o],l=o+i;l<=r;l+=i){let u=e[l];if(u!=null){if(u<=a)return!1;a=u}}return!0}\
 var Pd=["January","February","March","April","May","June","July","August","S\
 eptember","October","November","December"],Cd=["Sunday","Monday","Tuesday","\
 Wednesday","Thursday","Friday","Saturday"];function Md(e){return e.slice(0,3\
-)}var Og=Cd.map(Md),Lg=Pd.map(Md),Dg={MMMM:Pd,MMM:Lg,WWWW:Cd,WWW:Og};functio\
+)}var Lg=Cd.map(Md),Og=Pd.map(Md),Dg={MMMM:Pd,MMM:Og,WWWW:Cd,WWW:Lg};functio\
 n zr(e){return(e<10?"0":"")+e}function jg(e){return(e<10?"00":e<100?"0":"")+\
-e}var Ag={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(\
+e}var $g={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(\
 e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>zr(e.getMont\
 h()+1),M:e=>e.getMonth()+1,DD:e=>zr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)\
 =>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>zr(e.getHours()),H:e\
@@ -1050,39 +1050,39 @@ getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>\
 =12?"p":"a",mm:e=>zr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>zr(e.getSecon\
 ds()),s:e=>e.getSeconds(),fff:e=>jg(e.getMilliseconds())};function za(e,t){t\
 =t||Dg;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0\
-]=="{"?Ag[r[1]]:r[0]);return i=>{let a="";for(let l=0;l<n.length;l++)a+=type\
-of n[l]=="string"?n[l]:n[l](i,t);return a}}var $g=new Intl.DateTimeFormat().\
+]=="{"?$g[r[1]]:r[0]);return i=>{let a="";for(let l=0;l<n.length;l++)a+=type\
+of n[l]=="string"?n[l]:n[l](i,t);return a}}var Ag=new Intl.DateTimeFormat().\
 resolvedOptions().timeZone;function Eg(e,t){let n;return t=="UTC"||t=="Etc/U\
-TC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==$g?n=e:(n=new Date(e.toLocal\
+TC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==Ag?n=e:(n=new Date(e.toLocal\
 eString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var\
- Td=e=>e%1==0,Ws=[1,2,2.5,5],Vg=Yr(10,-32,0,Ws),Nd=Yr(10,0,32,Ws),Fg=Nd.filt\
-er(Td),_o=Vg.concat(Nd),Wa=\`
-\`,Rd="{YYYY}",Gc=Wa+Rd,Od="{M}/{D}",Gr=Wa+Od,qs=Gr+"/{YY}",Ld="{aa}",Ig="{h\
-}:{mm}",ur=Ig+Ld,Kc=Wa+ur,Uc=":{ss}",Me=null;function Dd(e){let t=e*1e3,n=t*\
-60,o=n*60,r=o*24,i=r*30,a=r*365,u=(e==1?Yr(10,0,3,Ws).filter(Td):Yr(10,-3,0,\
+ Rd=e=>e%1==0,Ws=[1,2,2.5,5],Vg=Yr(10,-32,0,Ws),Nd=Yr(10,0,32,Ws),Fg=Nd.filt\
+er(Rd),_o=Vg.concat(Nd),Wa=\`
+\`,Td="{YYYY}",Gc=Wa+Td,Ld="{M}/{D}",Gr=Wa+Ld,qs=Gr+"/{YY}",Od="{aa}",Ig="{h\
+}:{mm}",ur=Ig+Od,Kc=Wa+ur,Uc=":{ss}",Me=null;function Dd(e){let t=e*1e3,n=t*\
+60,o=n*60,r=o*24,i=r*30,a=r*365,u=(e==1?Yr(10,0,3,Ws).filter(Rd):Yr(10,-3,0,\
 Ws)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,i,i*2,i*3,i*4,i*6,a,a*2,a*\
-5,a*10,a*25,a*50,a*100]),f=[[a,Rd,Me,Me,Me,Me,Me,Me,1],[r*28,"{MMM}",Gc,Me,M\
-e,Me,Me,Me,1],[r,Od,Gc,Me,Me,Me,Me,Me,1],[o,"{h}"+Ld,qs,Me,Gr,Me,Me,Me,1],[n\
+5,a*10,a*25,a*50,a*100]),f=[[a,Td,Me,Me,Me,Me,Me,Me,1],[r*28,"{MMM}",Gc,Me,M\
+e,Me,Me,Me,1],[r,Ld,Gc,Me,Me,Me,Me,Me,1],[o,"{h}"+Od,qs,Me,Gr,Me,Me,Me,1],[n\
 ,ur,qs,Me,Gr,Me,Me,Me,1],[t,Uc,qs+" "+ur,Me,Gr+" "+ur,Me,Kc,Me,1],[e,Uc+".{f\
-ff}",qs+" "+ur,Me,Gr+" "+ur,Me,Kc,Me,1]];function d(p){return(y,b,x,T,C,O)=>\
+ff}",qs+" "+ur,Me,Gr+" "+ur,Me,Kc,Me,1]];function d(p){return(y,b,x,R,C,L)=>\
 {let _=[],j=C>=a,N=C>=i&&C<a,ne=p(x),F=De(ne*e,3),ie=Pa(ne.getFullYear(),j?0\
 :ne.getMonth(),N||j?1:ne.getDate()),U=De(ie*e,3);if(N||j){let le=N?C/i:0,Y=j\
 ?C/a:0,D=F==U?F:De(Pa(ie.getFullYear()+Y,ie.getMonth()+le,1)*e,3),X=new Date\
-(at(D/e)),E=X.getFullYear(),oe=X.getMonth();for(let K=0;D<=T;K++){let pe=Pa(\
-E+Y*K,oe+le*K,1),G=pe-p(De(pe*e,3));D=De((+pe+G)*e,3),D<=T&&_.push(D)}}else{\
+(at(D/e)),E=X.getFullYear(),oe=X.getMonth();for(let K=0;D<=R;K++){let pe=Pa(\
+E+Y*K,oe+le*K,1),G=pe-p(De(pe*e,3));D=De((+pe+G)*e,3),D<=R&&_.push(D)}}else{\
 let le=C>=r?r:C,Y=Gt(x)-Gt(F),D=U+Y+Ks(F-U,le);_.push(D);let X=p(D),E=X.getH\
-ours()+X.getMinutes()/n+X.getSeconds()/o,oe=C/o,K=y.axes[b]._space,pe=O/K;fo\
-r(;D=De(D+C,e==1?0:3),!(D>T);)if(oe>1){let G=Gt(De(E+oe,6))%24,be=p(D).getHo\
-urs()-G;be>1&&(be=-1),D-=be*o,E=(E+oe)%24;let Te=_[_.length-1];De((D-Te)/C,3\
+ours()+X.getMinutes()/n+X.getSeconds()/o,oe=C/o,K=y.axes[b]._space,pe=L/K;fo\
+r(;D=De(D+C,e==1?0:3),!(D>R);)if(oe>1){let G=Gt(De(E+oe,6))%24,be=p(D).getHo\
+urs()-G;be>1&&(be=-1),D-=be*o,E=(E+oe)%24;let Re=_[_.length-1];De((D-Re)/C,3\
 )*pe>=.7&&_.push(D)}else _.push(D)}return _}}return[u,f,d]}var[qg,Hg,Jg]=Dd(\
 1),[Qg,zg,Wg]=Dd(.001);Yr(2,-53,53,[1]);function Yc(e,t){return e.map(n=>n.m\
 ap((o,r)=>r==0||r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function Zc(e,t)\
 {return(n,o,r,i,a)=>{let l=t.find(x=>a>=x[0])||t[t.length-1],u,f,d,p,y,b;ret\
-urn o.map(x=>{let T=e(x),C=T.getFullYear(),O=T.getMonth(),_=T.getDate(),j=T.\
-getHours(),N=T.getMinutes(),ne=T.getSeconds(),F=C!=u&&l[2]||O!=f&&l[3]||_!=d\
-&&l[4]||j!=p&&l[5]||N!=y&&l[6]||ne!=b&&l[7]||l[1];return u=C,f=O,d=_,p=j,y=N\
-,b=ne,F(T)})}}function Bg(e,t){let n=za(t);return(o,r,i,a,l)=>r.map(u=>n(e(u\
+urn o.map(x=>{let R=e(x),C=R.getFullYear(),L=R.getMonth(),_=R.getDate(),j=R.\
+getHours(),N=R.getMinutes(),ne=R.getSeconds(),F=C!=u&&l[2]||L!=f&&l[3]||_!=d\
+&&l[4]||j!=p&&l[5]||N!=y&&l[6]||ne!=b&&l[7]||l[1];return u=C,f=L,d=_,p=j,y=N\
+,b=ne,F(R)})}}function Bg(e,t){let n=za(t);return(o,r,i,a,l)=>r.map(u=>n(e(u\
 )))}function Pa(e,t,n){return new Date(e,t,n)}function Xc(e,t){return t(e)}v\
 ar Gg="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function ed(e,t){return(n,o,r,i)=>i==n\
 ull?Fa:t(e(o))}function Kg(e,t){let n=e.series[t];return n.width?n.stroke(e,\
@@ -1103,13 +1103,13 @@ cale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopIm\
 mediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,r)=>o-r,prox:-1,bias\
 :0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx\
 :null,idxs:null,event:null},jd={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},B\
-a=tt({},jd,{filter:wd}),Ad=tt({},Ba,{size:10}),$d=tt({},jd,{show:!1}),Ga='12\
+a=tt({},jd,{filter:wd}),$d=tt({},Ba,{size:10}),Ad=tt({},jd,{show:!1}),Ga='12\
 px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "N\
 oto Sans", sans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symb\
 ol", "Noto Color Emoji"',Ed="bold "+Ga,Vd=1.5,td={show:!0,scale:"x",stroke:V\
 a,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Ed,side\
-:2,grid:Ba,ticks:Ad,border:$d,font:Ga,lineGap:Vd,rotate:0},rh="Value",sh="Ti\
-me",nd={show:!0,scale:"x",auto:!1,sorted:1,min:Le,max:-Le,idxs:[]};function \
+:2,grid:Ba,ticks:$d,border:Ad,font:Ga,lineGap:Vd,rotate:0},rh="Value",sh="Ti\
+me",nd={show:!0,scale:"x",auto:!1,sorted:1,min:Oe,max:-Oe,idxs:[]};function \
 ih(e,t,n,o,r){return t.map(i=>i==null?"":Ja(i))}function ah(e,t,n,o,r,i,a){l\
 et l=[],u=to.get(r)||0;n=a?n:De(Ks(n,r),u);for(let f=n;f<=o;f=De(f+r,u))l.pu\
 sh(Object.is(f,-0)?0:f);return l}function Da(e,t,n,o,r,i,a){let l=[],u=e.sca\
@@ -1117,7 +1117,7 @@ les[e.axes[t].scale].log,f=u==10?Fn:yd,d=Gt(f(n));r=dr(u,d),u==10&&(r=_o[gn(\
 r,_o)]);let p=n,y=r*u;u==10&&(y=_o[gn(y,_o)]);do l.push(p),p=p+r,u==10&&!to.\
 has(p)&&(p=De(p,to.get(r))),p>=y&&(r=p,y=r*u,u==10&&(y=_o[gn(y,_o)]));while(\
 p<=o);return l}function lh(e,t,n,o,r,i,a){let u=e.scales[e.axes[t].scale].as\
-inh,f=o>u?Da(e,t,Lt(u,n),o,r):[u],d=o>=0&&n<=0?[0]:[];return(n<-u?Da(e,t,Lt(\
+inh,f=o>u?Da(e,t,Ot(u,n),o,r):[u],d=o>=0&&n<=0?[0]:[];return(n<-u?Da(e,t,Ot(\
 u,-o),-n,r):[u]).reverse().map(y=>-y).concat(d,f)}var Fd=/./,uh=/[12357]/,ch\
 =/[125]/,od=/1/,ja=(e,t,n,o)=>e.map((r,i)=>t==4&&r==0||i%o==0&&n.test(r.toEx\
 ponential()[r<0?1:0])?r:null);function dh(e,t,n,o,r){let i=e.axes[n],a=i.sca\
@@ -1128,32 +1128,32 @@ n fh(e,t,n,o,r){let i=e.axes[n],a=i.scale,l=i._space,u=e.valToPos,f=lt(u(1,a\
 )-u(2,a));return f<l?ja(t.slice().reverse(),3,Fd,sn(l/f)).reverse():t}functi\
 on mh(e,t,n,o){return o==null?Fa:t==null?"":Ja(t)}var rd={show:!0,scale:"y",\
 stroke:Va,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont\
-:Ed,side:3,grid:Ba,ticks:Ad,border:$d,font:Ga,lineGap:Vd,rotate:0};function \
+:Ed,side:3,grid:Ba,ticks:$d,border:Ad,font:Ga,lineGap:Vd,rotate:0};function \
 ph(e,t){let n=3+(e||1)*2;return De(n*t,3)}function gh(e,t){let{scale:n,idxs:\
 o}=e.series[0],r=e._data[0],i=e.valToPos(r[o[0]],n,!0),a=e.valToPos(r[o[1]],\
 n,!0),l=lt(a-i),u=e.series[t],f=l/(u.points.space*Se);return o[1]-o[0]<=f}va\
-r sd={scale:null,auto:!0,sorted:0,min:Le,max:-Le},Id=(e,t,n,o,r)=>r,id={show\
+r sd={scale:null,auto:!0,sorted:0,min:Oe,max:-Oe},Id=(e,t,n,o,r)=>r,id={show\
 :!0,auto:!0,sorted:0,gaps:Id,alpha:1,facets:[tt({},sd,{scale:"x"}),tt({},sd,\
 {scale:"y"})]},ad={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:Id,al\
-pha:1,points:{show:gh,filter:null},values:null,min:Le,max:-Le,idxs:[],path:n\
+pha:1,points:{show:gh,filter:null},values:null,min:Oe,max:-Oe,idxs:[],path:n\
 ull,clip:null};function hh(e,t,n,o,r){return n/10}var qd={time:!0,auto:!0,di\
 str:1,log:10,asinh:1,min:null,max:null,dir:1,ori:0},yh=tt({},qd,{time:!1,ori\
 :1}),ld={};function Hd(e,t){let n=ld[e];return n||(n={key:e,plots:[],sub(o){\
 n.plots.push(o)},unsub(o){n.plots=n.plots.filter(r=>r!=o)},pub(o,r,i,a,l,u,f\
 ){for(let d=0;d<n.plots.length;d++)n.plots[d]!=r&&n.plots[d].pub(o,r,i,a,l,u\
-,f)}},e!=null&&(ld[e]=n)),n}var pr=1,Aa=2;function Po(e,t,n){let o=e.mode,r=\
+,f)}},e!=null&&(ld[e]=n)),n}var pr=1,$a=2;function Po(e,t,n){let o=e.mode,r=\
 e.series[t],i=o==2?e._data[t]:e._data,a=e.scales,l=e.bbox,u=i[0],f=o==2?i[1]\
 :i[t],d=o==2?a[r.facets[0].scale]:a[e.series[0].scale],p=o==2?a[r.facets[1].\
-scale]:a[r.scale],y=l.left,b=l.top,x=l.width,T=l.height,C=e.valToPosH,O=e.va\
-lToPosV;return d.ori==0?n(r,u,f,d,p,C,O,y,b,x,T,Zs,hr,ei,Qd,Wd):n(r,u,f,d,p,\
-O,C,b,y,T,x,Xs,yr,Ya,zd,Bd)}function Ka(e,t){let n=0,o=0,r=_e(e.bands,Qa);fo\
+scale]:a[r.scale],y=l.left,b=l.top,x=l.width,R=l.height,C=e.valToPosH,L=e.va\
+lToPosV;return d.ori==0?n(r,u,f,d,p,C,L,y,b,x,R,Zs,hr,ei,Qd,Wd):n(r,u,f,d,p,\
+L,C,b,y,R,x,Xs,yr,Ya,zd,Bd)}function Ka(e,t){let n=0,o=0,r=_e(e.bands,Qa);fo\
 r(let i=0;i<r.length;i++){let a=r[i];a.series[0]==t?n=a.dir:a.series[1]==t&&\
 (a.dir==1?o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function bh(e,t,n,o,r\
 ){let i=e.mode,a=e.series[t],l=i==2?a.facets[1].scale:a.scale,u=e.scales[l];\
 return r==-1?u.min:r==1?u.max:u.distr==3?u.dir==1?u.min:u.max:0}function In(\
-e,t,n,o,r,i){return Po(e,t,(a,l,u,f,d,p,y,b,x,T,C)=>{let O=a.pxRound,_=f.dir\
-*(f.ori==0?1:-1),j=f.ori==0?hr:yr,N,ne;_==1?(N=n,ne=o):(N=o,ne=n);let F=O(p(\
-l[N],f,T,b)),ie=O(y(u[N],d,C,x)),U=O(p(l[ne],f,T,b)),le=O(y(i==1?d.max:d.min\
+e,t,n,o,r,i){return Po(e,t,(a,l,u,f,d,p,y,b,x,R,C)=>{let L=a.pxRound,_=f.dir\
+*(f.ori==0?1:-1),j=f.ori==0?hr:yr,N,ne;_==1?(N=n,ne=o):(N=o,ne=n);let F=L(p(\
+l[N],f,R,b)),ie=L(y(u[N],d,C,x)),U=L(p(l[ne],f,R,b)),le=L(y(i==1?d.max:d.min\
 ,d,C,x)),Y=new Path2D(r);return j(Y,U,le),j(Y,F,le),j(Y,F,ie),Y})}function Y\
 s(e,t,n,o,r,i){let a=null;if(e.length>0){a=new Path2D;let l=t==0?ei:Ya,u=n;f\
 or(let p=0;p<e.length;p++){let y=e[p];if(y[1]>y[0]){let b=y[0]-u;b>0&&l(a,u,\
@@ -1161,8 +1161,8 @@ o,b,o+i),u=y[1]}}let f=n+r-u,d=10;f>0&&l(a,u,o-d/2,f,o+i+d)}return a}functio\
 n vh(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function Ua(\
 e,t,n,o,r,i,a){let l=[],u=e.length;for(let f=r==1?n:o;f>=n&&f<=o;f+=r)if(t[f\
 ]===null){let p=f,y=f;if(r==1)for(;++f<=o&&t[f]===null;)y=f;else for(;--f>=n\
-&&t[f]===null;)y=f;let b=i(e[p]),x=y==p?b:i(e[y]),T=p-r;b=a<=0&&T>=0&&T<u?i(\
-e[T]):b;let O=y+r;x=a>=0&&O>=0&&O<u?i(e[O]):x,x>=b&&l.push([b,x])}return l}f\
+&&t[f]===null;)y=f;let b=i(e[p]),x=y==p?b:i(e[y]),R=p-r;b=a<=0&&R>=0&&R<u?i(\
+e[R]):b;let L=y+r;x=a>=0&&L>=0&&L<u?i(e[L]):x,x>=b&&l.push([b,x])}return l}f\
 unction ud(e){return e==0?vd:e==1?at:t=>wo(t,e)}function Jd(e){let t=e==0?Zs\
 :Xs,n=e==0?(r,i,a,l,u,f)=>{r.arcTo(i,a,l,u,f)}:(r,i,a,l,u,f)=>{r.arcTo(a,i,u\
 ,l,f)},o=e==0?(r,i,a,l,u)=>{r.rect(i,a,l,u)}:(r,i,a,l,u)=>{r.rect(a,i,u,l)};\
@@ -1173,20 +1173,20 @@ n)=>{e.moveTo(n,t)},hr=(e,t,n)=>{e.lineTo(t,n)},yr=(e,t,n)=>{e.lineTo(n,t)},\
 ei=Jd(0),Ya=Jd(1),Qd=(e,t,n,o,r,i)=>{e.arc(t,n,o,r,i)},zd=(e,t,n,o,r,i)=>{e.\
 arc(n,t,o,r,i)},Wd=(e,t,n,o,r,i,a)=>{e.bezierCurveTo(t,n,o,r,i,a)},Bd=(e,t,n\
 ,o,r,i,a)=>{e.bezierCurveTo(n,t,r,o,a,i)};function Gd(e){return(t,n,o,r,i)=>\
-Po(t,n,(a,l,u,f,d,p,y,b,x,T,C)=>{let{pxRound:O,points:_}=a,j,N;f.ori==0?(j=Z\
+Po(t,n,(a,l,u,f,d,p,y,b,x,R,C)=>{let{pxRound:L,points:_}=a,j,N;f.ori==0?(j=Z\
 s,N=Qd):(j=Xs,N=zd);let ne=De(_.width*Se,3),F=(_.size-_.width)/2*Se,ie=De(F*\
 2,3),U=new Path2D,le=new Path2D,{left:Y,top:D,width:X,height:E}=t.bbox;ei(le\
-,Y-ie,D-ie,X+ie*2,E+ie*2);let oe=K=>{if(u[K]!=null){let pe=O(p(l[K],f,T,b)),\
-G=O(y(u[K],d,C,x));j(U,pe+F,G),N(U,pe,G,F,0,Js*2)}};if(i)i.forEach(oe);else \
+,Y-ie,D-ie,X+ie*2,E+ie*2);let oe=K=>{if(u[K]!=null){let pe=L(p(l[K],f,R,b)),\
+G=L(y(u[K],d,C,x));j(U,pe+F,G),N(U,pe,G,F,0,Js*2)}};if(i)i.forEach(oe);else \
 for(let K=o;K<=r;K++)oe(K);return{stroke:ne>0?U:null,fill:U,clip:le,flags:pr\
-|Aa}})}function Kd(e){return(t,n,o,r,i,a)=>{o!=r&&(i!=o&&a!=o&&e(t,n,o),i!=r\
+|$a}})}function Kd(e){return(t,n,o,r,i,a)=>{o!=r&&(i!=o&&a!=o&&e(t,n,o),i!=r\
 &&a!=r&&e(t,n,r),e(t,n,a))}}var wh=Kd(hr),_h=Kd(yr);function Ud(e){let t=_e(\
-e?.alignGaps,0);return(n,o,r,i)=>Po(n,o,(a,l,u,f,d,p,y,b,x,T,C)=>{[r,i]=Bs(u\
-,r,i);let O=a.pxRound,_=E=>O(p(E,f,T,b)),j=E=>O(y(E,d,C,x)),N,ne;f.ori==0?(N\
+e?.alignGaps,0);return(n,o,r,i)=>Po(n,o,(a,l,u,f,d,p,y,b,x,R,C)=>{[r,i]=Bs(u\
+,r,i);let L=a.pxRound,_=E=>L(p(E,f,R,b)),j=E=>L(y(E,d,C,x)),N,ne;f.ori==0?(N\
 =hr,ne=wh):(N=yr,ne=_h);let F=f.dir*(f.ori==0?1:-1),ie={stroke:new Path2D,fi\
-ll:null,clip:null,band:null,gaps:null,flags:pr},U=ie.stroke,le=!1;if(i-r>=T*\
+ll:null,clip:null,band:null,gaps:null,flags:pr},U=ie.stroke,le=!1;if(i-r>=R*\
 4){let E=Q=>n.posToVal(Q,f.key,!0),oe=null,K=null,pe,G,Dt,Fe=_(l[F==1?r:i]),\
-be=_(l[r]),Te=_(l[i]),ce=E(F==1?be+1:Te-1);for(let Q=F==1?r:i;Q>=r&&Q<=i;Q+=\
+be=_(l[r]),Re=_(l[i]),ce=E(F==1?be+1:Re-1);for(let Q=F==1?r:i;Q>=r&&Q<=i;Q+=\
 F){let nt=l[Q],Ie=(F==1?nt<ce:nt>ce)?Fe:_(nt),Pe=u[Q];Ie==Fe?Pe!=null?(G=Pe,\
 oe==null?(N(U,Ie,j(G)),pe=oe=K=G):G<oe?oe=G:G>K&&(K=G)):Pe===null&&(le=!0):(\
 oe!=null&&ne(U,Fe,j(oe),j(K),j(pe),j(G)),Pe!=null?(G=Pe,N(U,Ie,j(G)),oe=K=pe\
@@ -1196,63 +1196,63 @@ t oe=u[E];oe===null?le=!0:oe!=null&&N(U,_(l[E]),j(oe))}let[D,X]=Ka(n,o);if(a\
 .fill!=null||D!=0){let E=ie.fill=new Path2D(U),oe=a.fillTo(n,o,a.min,a.max,D\
 ),K=j(oe),pe=_(l[r]),G=_(l[i]);F==-1&&([G,pe]=[pe,G]),N(E,G,K),N(E,pe,K)}if(\
 !a.spanGaps){let E=[];le&&E.push(...Ua(l,u,r,i,F,_,t)),ie.gaps=E=a.gaps(n,o,\
-r,i,E),ie.clip=Ys(E,f.ori,b,x,T,C)}return X!=0&&(ie.band=X==2?[In(n,o,r,i,U,\
+r,i,E),ie.clip=Ys(E,f.ori,b,x,R,C)}return X!=0&&(ie.band=X==2?[In(n,o,r,i,U,\
 -1),In(n,o,r,i,U,1)]:In(n,o,r,i,U,X)),ie})}function xh(e){let t=_e(e.align,1\
 ),n=_e(e.ascDesc,!1),o=_e(e.alignGaps,0),r=_e(e.extend,!1);return(i,a,l,u)=>\
-Po(i,a,(f,d,p,y,b,x,T,C,O,_,j)=>{[l,u]=Bs(p,l,u);let N=f.pxRound,{left:ne,wi\
-dth:F}=i.bbox,ie=be=>N(x(be,y,_,C)),U=be=>N(T(be,b,j,O)),le=y.ori==0?hr:yr,Y\
+Po(i,a,(f,d,p,y,b,x,R,C,L,_,j)=>{[l,u]=Bs(p,l,u);let N=f.pxRound,{left:ne,wi\
+dth:F}=i.bbox,ie=be=>N(x(be,y,_,C)),U=be=>N(R(be,b,j,L)),le=y.ori==0?hr:yr,Y\
 ={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:pr},D=Y.st\
 roke,X=y.dir*(y.ori==0?1:-1),E=U(p[X==1?l:u]),oe=ie(d[X==1?l:u]),K=oe,pe=oe;\
 r&&t==-1&&(pe=ne,le(D,pe,E)),le(D,oe,E);for(let be=X==1?l:u;be>=l&&be<=u;be+\
-=X){let Te=p[be];if(Te==null)continue;let ce=ie(d[be]),Q=U(Te);t==1?le(D,ce,\
+=X){let Re=p[be];if(Re==null)continue;let ce=ie(d[be]),Q=U(Re);t==1?le(D,ce,\
 E):le(D,K,Q),le(D,ce,Q),E=Q,K=ce}let G=K;r&&t==1&&(G=ne+F,le(D,G,E));let[Dt,\
-Fe]=Ka(i,a);if(f.fill!=null||Dt!=0){let be=Y.fill=new Path2D(D),Te=f.fillTo(\
-i,a,f.min,f.max,Dt),ce=U(Te);le(be,G,ce),le(be,pe,ce)}if(!f.spanGaps){let be\
-=[];be.push(...Ua(d,p,l,u,X,ie,o));let Te=f.width*Se/2,ce=n||t==1?Te:-Te,Q=n\
-||t==-1?-Te:Te;be.forEach(nt=>{nt[0]+=ce,nt[1]+=Q}),Y.gaps=be=f.gaps(i,a,l,u\
-,be),Y.clip=Ys(be,y.ori,C,O,_,j)}return Fe!=0&&(Y.band=Fe==2?[In(i,a,l,u,D,-\
-1),In(i,a,l,u,D,1)]:In(i,a,l,u,D,Fe)),Y})}function cd(e,t,n,o,r,i,a=Le){if(e\
+Fe]=Ka(i,a);if(f.fill!=null||Dt!=0){let be=Y.fill=new Path2D(D),Re=f.fillTo(\
+i,a,f.min,f.max,Dt),ce=U(Re);le(be,G,ce),le(be,pe,ce)}if(!f.spanGaps){let be\
+=[];be.push(...Ua(d,p,l,u,X,ie,o));let Re=f.width*Se/2,ce=n||t==1?Re:-Re,Q=n\
+||t==-1?-Re:Re;be.forEach(nt=>{nt[0]+=ce,nt[1]+=Q}),Y.gaps=be=f.gaps(i,a,l,u\
+,be),Y.clip=Ys(be,y.ori,C,L,_,j)}return Fe!=0&&(Y.band=Fe==2?[In(i,a,l,u,D,-\
+1),In(i,a,l,u,D,1)]:In(i,a,l,u,D,Fe)),Y})}function cd(e,t,n,o,r,i,a=Oe){if(e\
 .length>1){let l=null;for(let u=0,f=1/0;u<e.length;u++)if(t[u]!==void 0){if(\
 l!=null){let d=lt(e[u]-e[l]);d<f&&(f=d,a=lt(n(e[u],o,r,i)-n(e[l],o,r,i)))}l=\
-u}}return a}function kh(e){e=e||Ur;let t=_e(e.size,[.6,Le,1]),n=e.align||0,o\
+u}}return a}function kh(e){e=e||Ur;let t=_e(e.size,[.6,Oe,1]),n=e.align||0,o\
 =e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="number"?[r,0]:r;let i=me(r),\
-a=1-t[0],l=_e(t[1],Le),u=_e(t[2],1),f=_e(e.disp,Ur),d=_e(e.each,b=>{}),{fill\
-:p,stroke:y}=f;return(b,x,T,C)=>Po(b,x,(O,_,j,N,ne,F,ie,U,le,Y,D)=>{let X=O.\
+a=1-t[0],l=_e(t[1],Oe),u=_e(t[2],1),f=_e(e.disp,Ur),d=_e(e.each,b=>{}),{fill\
+:p,stroke:y}=f;return(b,x,R,C)=>Po(b,x,(L,_,j,N,ne,F,ie,U,le,Y,D)=>{let X=L.\
 pxRound,E=n,oe=o*Se,K=l*Se,pe=u*Se,G,Dt;N.ori==0?[G,Dt]=i(b,x):[Dt,G]=i(b,x)\
-;let Fe=N.dir*(N.ori==0?1:-1),be=N.ori==0?ei:Ya,Te=N.ori==0?d:(I,je,ot,Oo,so\
-,vn,io)=>{d(I,je,ot,so,Oo,io,vn)},ce=_e(b.bands,Qa).find(I=>I.series[0]==x),\
-Q=ce!=null?ce.dir:0,nt=O.fillTo(b,x,O.min,O.max,Q),Pt=X(ie(nt,ne,D,le)),Ie,P\
-e,an,Vt=Y,Qe=X(O.width*Se),bn=!1,Nn=null,Ut=null,qn=null,To=null;p!=null&&(Q\
-e==0||y!=null)&&(bn=!0,Nn=p.values(b,x,T,C),Ut=new Map,new Set(Nn).forEach(I\
-=>{I!=null&&Ut.set(I,new Path2D)}),Qe>0&&(qn=y.values(b,x,T,C),To=new Map,ne\
-w Set(qn).forEach(I=>{I!=null&&To.set(I,new Path2D)})));let{x0:No,size:xr}=f\
-;if(No!=null&&xr!=null){E=1,_=No.values(b,x,T,C),No.unit==2&&(_=_.map(ot=>b.\
-posToVal(U+ot*Y,N.key,!0)));let I=xr.values(b,x,T,C);xr.unit==2?Pe=I[0]*Y:Pe\
+;let Fe=N.dir*(N.ori==0?1:-1),be=N.ori==0?ei:Ya,Re=N.ori==0?d:(I,je,ot,Lo,so\
+,vn,io)=>{d(I,je,ot,so,Lo,io,vn)},ce=_e(b.bands,Qa).find(I=>I.series[0]==x),\
+Q=ce!=null?ce.dir:0,nt=L.fillTo(b,x,L.min,L.max,Q),Pt=X(ie(nt,ne,D,le)),Ie,P\
+e,an,Vt=Y,Qe=X(L.width*Se),bn=!1,Nn=null,Ut=null,qn=null,Ro=null;p!=null&&(Q\
+e==0||y!=null)&&(bn=!0,Nn=p.values(b,x,R,C),Ut=new Map,new Set(Nn).forEach(I\
+=>{I!=null&&Ut.set(I,new Path2D)}),Qe>0&&(qn=y.values(b,x,R,C),Ro=new Map,ne\
+w Set(qn).forEach(I=>{I!=null&&Ro.set(I,new Path2D)})));let{x0:No,size:xr}=f\
+;if(No!=null&&xr!=null){E=1,_=No.values(b,x,R,C),No.unit==2&&(_=_.map(ot=>b.\
+posToVal(U+ot*Y,N.key,!0)));let I=xr.values(b,x,R,C);xr.unit==2?Pe=I[0]*Y:Pe\
 =F(I[0],N,Y,U)-F(0,N,Y,U),Vt=cd(_,j,F,N,Y,U,Vt),an=Vt-Pe+oe}else Vt=cd(_,j,F\
 ,N,Y,U,Vt),an=Vt*a+oe,Pe=Vt-an;an<1&&(an=0),Qe>=Pe/2&&(Qe=0),an<5&&(X=vd);le\
-t is=an>0,oo=Vt-an-(is?Qe:0);Pe=X(La(oo,pe,K)),Ie=(E==0?Pe/2:E==Fe?0:Pe)-E*F\
+t is=an>0,oo=Vt-an-(is?Qe:0);Pe=X(Oa(oo,pe,K)),Ie=(E==0?Pe/2:E==Fe?0:Pe)-E*F\
 e*((E==0?oe/2:0)+(is?Qe/2:0));let Ct={stroke:null,fill:null,clip:null,band:n\
-ull,gaps:null,flags:0},Ro=bn?null:new Path2D,Rn=null;if(ce!=null)Rn=b.data[c\
-e.series[1]];else{let{y0:I,y1:je}=f;I!=null&&je!=null&&(j=je.values(b,x,T,C)\
-,Rn=I.values(b,x,T,C))}let ro=G*Pe,ue=Dt*Pe;for(let I=Fe==1?T:C;I>=T&&I<=C;I\
-+=Fe){let je=j[I];if(je==null)continue;if(Rn!=null){let jt=Rn[I]??0;if(je-jt\
-==0)continue;Pt=ie(jt,ne,D,le)}let ot=N.distr!=2||f!=null?_[I]:I,Oo=F(ot,N,Y\
-,U),so=ie(_e(je,nt),ne,D,le),vn=X(Oo-Ie),io=X(Lt(so,Pt)),Ft=X(hn(so,Pt)),Yt=\
+ull,gaps:null,flags:0},To=bn?null:new Path2D,Tn=null;if(ce!=null)Tn=b.data[c\
+e.series[1]];else{let{y0:I,y1:je}=f;I!=null&&je!=null&&(j=je.values(b,x,R,C)\
+,Tn=I.values(b,x,R,C))}let ro=G*Pe,ue=Dt*Pe;for(let I=Fe==1?R:C;I>=R&&I<=C;I\
++=Fe){let je=j[I];if(je==null)continue;if(Tn!=null){let jt=Tn[I]??0;if(je-jt\
+==0)continue;Pt=ie(jt,ne,D,le)}let ot=N.distr!=2||f!=null?_[I]:I,Lo=F(ot,N,Y\
+,U),so=ie(_e(je,nt),ne,D,le),vn=X(Lo-Ie),io=X(Ot(so,Pt)),Ft=X(hn(so,Pt)),Yt=\
 io-Ft;if(je!=null){let jt=je<0?ue:ro,ln=je<0?ro:ue;bn?(Qe>0&&qn[I]!=null&&be\
-(To.get(qn[I]),vn,Ft+Gt(Qe/2),Pe,Lt(0,Yt-Qe),jt,ln),Nn[I]!=null&&be(Ut.get(N\
-n[I]),vn,Ft+Gt(Qe/2),Pe,Lt(0,Yt-Qe),jt,ln)):be(Ro,vn,Ft+Gt(Qe/2),Pe,Lt(0,Yt-\
-Qe),jt,ln),Te(b,x,I,vn-Qe/2,Ft,Pe+Qe,Yt)}}return Qe>0?Ct.stroke=bn?To:Ro:bn|\
-|(Ct._fill=O.width==0?O._fill:O._stroke??O._fill,Ct.width=0),Ct.fill=bn?Ut:R\
+(Ro.get(qn[I]),vn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-Qe),jt,ln),Nn[I]!=null&&be(Ut.get(N\
+n[I]),vn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-Qe),jt,ln)):be(To,vn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-\
+Qe),jt,ln),Re(b,x,I,vn-Qe/2,Ft,Pe+Qe,Yt)}}return Qe>0?Ct.stroke=bn?Ro:To:bn|\
+|(Ct._fill=L.width==0?L._fill:L._stroke??L._fill,Ct.width=0),Ct.fill=bn?Ut:T\
 o,Ct})}function Sh(e,t){let n=_e(t?.alignGaps,0);return(o,r,i,a)=>Po(o,r,(l,\
-u,f,d,p,y,b,x,T,C,O)=>{[i,a]=Bs(f,i,a);let _=l.pxRound,j=G=>_(y(G,d,C,x)),N=\
-G=>_(b(G,p,O,T)),ne,F,ie;d.ori==0?(ne=Zs,ie=hr,F=Wd):(ne=Xs,ie=yr,F=Bd);let \
+u,f,d,p,y,b,x,R,C,L)=>{[i,a]=Bs(f,i,a);let _=l.pxRound,j=G=>_(y(G,d,C,x)),N=\
+G=>_(b(G,p,L,R)),ne,F,ie;d.ori==0?(ne=Zs,ie=hr,F=Wd):(ne=Xs,ie=yr,F=Bd);let \
 U=d.dir*(d.ori==0?1:-1),le=j(u[U==1?i:a]),Y=le,D=[],X=[];for(let G=U==1?i:a;\
 G>=i&&G<=a;G+=U)if(f[G]!=null){let Fe=u[G],be=j(Fe);D.push(Y=be),X.push(N(f[\
 G]))}let E={stroke:e(D,X,ne,ie,F,_),fill:null,clip:null,band:null,gaps:null,\
 flags:pr},oe=E.stroke,[K,pe]=Ka(o,r);if(l.fill!=null||K!=0){let G=E.fill=new\
  Path2D(oe),Dt=l.fillTo(o,r,l.min,l.max,K),Fe=N(Dt);ie(G,Y,Fe),ie(G,le,Fe)}i\
 f(!l.spanGaps){let G=[];G.push(...Ua(u,f,i,a,U,j,n)),E.gaps=G=l.gaps(o,r,i,a\
-,G),E.clip=Ys(G,d.ori,x,T,C,O)}return pe!=0&&(E.band=pe==2?[In(o,r,i,a,oe,-1\
+,G),E.clip=Ys(G,d.ori,x,R,C,L)}return pe!=0&&(E.band=pe==2?[In(o,r,i,a,oe,-1\
 ),In(o,r,i,a,oe,1)]:In(o,r,i,a,oe,pe)),E})}function Ph(e){return Sh(Ch,e)}fu\
 nction Ch(e,t,n,o,r,i){let a=e.length;if(a<2)return null;let l=new Path2D;if\
 (n(l,e[0],t[0]),a==2)o(l,e[1],t[1]);else{let u=Array(a),f=Array(a-1),d=Array\
@@ -1261,18 +1261,18 @@ nction Ch(e,t,n,o,r,i){let a=e.length;if(a<2)return null;let l=new Path2D;if\
 !=f[y]>0?u[y]=0:(u[y]=3*(p[y-1]+p[y])/((2*p[y]+p[y-1])/f[y-1]+(p[y]+2*p[y-1]\
 )/f[y]),isFinite(u[y])||(u[y]=0));u[a-1]=f[a-2];for(let y=0;y<a-1;y++)r(l,e[\
 y]+p[y]/3,t[y]+u[y]*p[y]/3,e[y+1]-p[y]/3,t[y+1]-u[y+1]*p[y]/3,e[y+1],t[y+1])\
-}return l}var $a=new Set;function dd(){for(let e of $a)e.syncRect(!0)}gr&&(k\
-o(ig,cr,dd),ko(ag,cr,dd,!0),ko(Qs,cr,()=>{xt.pxRatio=Se}));var Mh=Ud(),Th=Gd\
+}return l}var Aa=new Set;function dd(){for(let e of Aa)e.syncRect(!0)}gr&&(k\
+o(ig,cr,dd),ko(ag,cr,dd,!0),ko(Qs,cr,()=>{xt.pxRatio=Se}));var Mh=Ud(),Rh=Gd\
 ();function fd(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].conca\
 t(e.slice(1))).map((i,a)=>Ea(i,a,t,n))}function Nh(e,t){return e.map((n,o)=>\
 o==0?{}:tt({},t,n))}function Ea(e,t,n,o){return tt({},t==0?n:o,e)}function Y\
-d(e,t,n){return t==null?fr:[t,n]}var Rh=Yd;function Oh(e,t,n){return t==null\
+d(e,t,n){return t==null?fr:[t,n]}var Th=Yd;function Lh(e,t,n){return t==null\
 ?fr:zs(t,n,Ha,!0)}function Zd(e,t,n,o){return t==null?fr:Gs(t,n,e.scales[o].\
-log,!1)}var Lh=Zd;function Xd(e,t,n,o){return t==null?fr:qa(t,n,e.scales[o].\
-log,!1)}var Dh=Xd;function jh(e,t,n,o,r){let i=Lt(Qc(e),Qc(t)),a=t-e,l=gn(r/\
+log,!1)}var Oh=Zd;function Xd(e,t,n,o){return t==null?fr:qa(t,n,e.scales[o].\
+log,!1)}var Dh=Xd;function jh(e,t,n,o,r){let i=Ot(Qc(e),Qc(t)),a=t-e,l=gn(r/\
 o*a,n);do{let u=n[l],f=o*u/a;if(f>=r&&i+(u<5?to.get(u):0)<=17)return[u,f]}wh\
 ile(++l<n.length);return[0,0]}function md(e){let t,n;return e=e.replace(/(\\\
-d+)px/,(o,r)=>(t=at((n=+r)*Se))+"px"),[e,t,n]}function Ah(e){e.show&&[e.font\
+d+)px/,(o,r)=>(t=at((n=+r)*Se))+"px"),[e,t,n]}function $h(e){e.show&&[e.font\
 ,e.labelFont].forEach(t=>{let n=De(t[2]*Se,1);t[0]=t[0].replace(/[0-9.]+px/,\
 n+"px"),t[1]=n})}function xt(e,t,n){let o={mode:_e(e.mode,1)},r=o.mode;funct\
 ion i(c,m,g,h){let v=m.valToPct(c);return h+g*(m.dir==-1?1-v:v)}function a(c\
@@ -1280,13 +1280,13 @@ ion i(c,m,g,h){let v=m.valToPct(c);return h+g*(m.dir==-1?1-v:v)}function a(c\
 {return m.ori==0?i(c,m,g,h):a(c,m,g,h)}o.valToPosH=i,o.valToPosV=a;let u=!1;\
 o.status=0;let f=o.root=rn(Hp);if(e.id!=null&&(f.id=e.id),Bt(f,e.class),e.ti\
 tle){let c=rn(zp,f);c.textContent=e.title}let d=pn("canvas"),p=o.ctx=d.getCo\
-ntext("2d"),y=rn(Wp,f);ko("click",y,c=>{c.target===x&&(Ae!=Ho||qe!=Jo)&&bt.c\
+ntext("2d"),y=rn(Wp,f);ko("click",y,c=>{c.target===x&&($e!=Ho||qe!=Jo)&&bt.c\
 lick(o,c)},!0);let b=o.under=rn(Bp,y);y.appendChild(d);let x=o.over=rn(Gp,y)\
-;e=mr(e);let T=+_e(e.pxAlign,1),C=ud(T);(e.plugins||[]).forEach(c=>{c.opts&&\
-(e=c.opts(o,e)||e)});let O=e.ms||.001,_=o.series=r==1?fd(e.series||[],nd,ad,\
+;e=mr(e);let R=+_e(e.pxAlign,1),C=ud(R);(e.plugins||[]).forEach(c=>{c.opts&&\
+(e=c.opts(o,e)||e)});let L=e.ms||.001,_=o.series=r==1?fd(e.series||[],nd,ad,\
 !1):Nh(e.series||[null],id),j=o.axes=fd(e.axes||[],td,rd,!0),N=o.scales={},n\
 e=o.bands=e.bands||[];ne.forEach(c=>{c.fill=me(c.fill||null),c.dir=_e(c.dir,\
--1)});let F=r==2?_[1].facets[0].scale:_[0].scale,ie={axes:Lm,series:Mm},U=(e\
+-1)});let F=r==2?_[1].facets[0].scale:_[0].scale,ie={axes:Om,series:Mm},U=(e\
 .drawOrder||["axes","series"]).map(c=>ie[c]);function le(c){let m=c.distr==3\
 ?g=>Fn(g>0?g:c.clamp(o,g,c.min,c.max,c.key)):c.distr==4?g=>Sa(g,c.asinh):c.d\
 istr==100?g=>c.fwd(g):g=>g;return g=>{let h=m(g),{_min:v,_max:w}=c,P=w-v;ret\
@@ -1295,86 +1295,86 @@ urn(h-v)/P}}function Y(c){let m=N[c];if(m==null){let g=(e.scales||Ur)[c]||Ur\
 ),N[c]=h}else{m=N[c]=tt({},c==F?qd:yh,g),m.key=c;let h=m.time,v=m.range,w=eo\
 (v);if((c!=F||r==2&&!h)&&(w&&(v[0]==null||v[1]==null)&&(v={min:v[0]==null?qc\
 :{mode:1,hard:v[0],soft:v[0]},max:v[1]==null?qc:{mode:1,hard:v[1],soft:v[1]}\
-},w=!1),!w&&Us(v))){let P=v;v=(R,L,A)=>L==null?fr:zs(L,A,P)}m.range=me(v||(h\
-?Rh:c==F?m.distr==3?Lh:m.distr==4?Dh:Yd:m.distr==3?Zd:m.distr==4?Xd:Oh)),m.a\
+},w=!1),!w&&Us(v))){let P=v;v=(T,O,$)=>O==null?fr:zs(O,$,P)}m.range=me(v||(h\
+?Th:c==F?m.distr==3?Oh:m.distr==4?Dh:Yd:m.distr==3?Zd:m.distr==4?Xd:Lh)),m.a\
 uto=me(w?!1:m.auto),m.clamp=me(m.clamp||hh),m._min=m._max=null,m.valToPct=le\
 (m)}}}Y("x"),Y("y"),r==1&&_.forEach(c=>{Y(c.scale)}),j.forEach(c=>{Y(c.scale\
 )});for(let c in e.scales)Y(c);let D=N[F],X=D.distr,E,oe;D.ori==0?(Bt(f,Jp),\
 E=i,oe=a):(Bt(f,Qp),E=a,oe=i);let K={};for(let c in N){let m=N[c];(m.min!=nu\
 ll||m.max!=null)&&(K[c]={min:m.min,max:m.max},m.min=m.max=null)}let pe=e.tzD\
-ate||(c=>new Date(at(c/O))),G=e.fmtDate||za,Dt=O==1?Jg(pe):Wg(pe),Fe=Zc(pe,Y\
-c(O==1?Hg:zg,G)),be=ed(pe,Xc(Gg,G)),Te=[],ce=o.legend=tt({},Yg,e.legend),Q=o\
+ate||(c=>new Date(at(c/L))),G=e.fmtDate||za,Dt=L==1?Jg(pe):Wg(pe),Fe=Zc(pe,Y\
+c(L==1?Hg:zg,G)),be=ed(pe,Xc(Gg,G)),Re=[],ce=o.legend=tt({},Yg,e.legend),Q=o\
 .cursor=tt({},oh,{drag:{y:r==2}},e.cursor),nt=ce.show,Pt=Q.show,Ie=ce.marker\
-s;ce.idxs=Te,Ie.width=me(Ie.width),Ie.dash=me(Ie.dash),Ie.stroke=me(Ie.strok\
+s;ce.idxs=Re,Ie.width=me(Ie.width),Ie.dash=me(Ie.dash),Ie.stroke=me(Ie.strok\
 e),Ie.fill=me(Ie.fill);let Pe,an,Vt,Qe=[],bn=[],Nn,Ut=!1,qn={};if(ce.live){l\
 et c=_[1]?_[1].values:null;Ut=c!=null,Nn=Ut?c(o,1,0):{_:0};for(let m in Nn)q\
 n[m]=Fa}if(nt)if(Pe=pn("table",eg,f),Vt=pn("tbody",null,Pe),ce.mount(o,Pe),U\
 t){an=pn("thead",null,Pe,Vt);let c=pn("tr",null,an);pn("th",null,c);for(var \
-To in Nn)pn("th",Tc,c).textContent=To}else Bt(Pe,ng),ce.live&&Bt(Pe,tg);let \
+Ro in Nn)pn("th",Rc,c).textContent=Ro}else Bt(Pe,ng),ce.live&&Bt(Pe,tg);let \
 No={show:!0},xr={show:!1};function is(c,m){if(m==0&&(Ut||!ce.live||r==2))ret\
 urn fr;let g=[],h=pn("tr",og,Vt,Vt.childNodes[m]);Bt(h,c.class),c.show||Bt(h\
-,xo);let v=pn("th",null,h);if(Ie.show){let R=rn(rg,v);if(m>0){let L=Ie.width\
-(o,m);L&&(R.style.border=L+"px "+Ie.dash(o,m)+" "+Ie.stroke(o,m)),R.style.ba\
-ckground=Ie.fill(o,m)}}let w=rn(Tc,v);c.label instanceof HTMLElement?w.appen\
+,xo);let v=pn("th",null,h);if(Ie.show){let T=rn(rg,v);if(m>0){let O=Ie.width\
+(o,m);O&&(T.style.border=O+"px "+Ie.dash(o,m)+" "+Ie.stroke(o,m)),T.style.ba\
+ckground=Ie.fill(o,m)}}let w=rn(Rc,v);c.label instanceof HTMLElement?w.appen\
 dChild(c.label):w.textContent=c.label,m>0&&(Ie.show||(w.style.color=c.width>\
-0?Ie.stroke(o,m):Ie.fill(o,m)),Ct("click",v,R=>{if(Q._lock)return;lo(R);let \
-L=_.indexOf(c);if((R.ctrlKey||R.metaKey)!=ce.isolate){let A=_.some((V,q)=>q>\
-0&&q!=L&&V.show);_.forEach((V,q)=>{q>0&&_n(q,A?q==L?No:xr:No,!0,et.setSeries\
-)})}else _n(L,{show:!c.show},!0,et.setSeries)},!1),Do&&Ct(Lc,v,R=>{Q._lock||\
-(lo(R),_n(_.indexOf(c),zo,!0,et.setSeries))},!1));for(var P in Nn){let R=pn(\
-"td",sg,h);R.textContent="--",g.push(R)}return[h,g]}let oo=new Map;function \
+0?Ie.stroke(o,m):Ie.fill(o,m)),Ct("click",v,T=>{if(Q._lock)return;lo(T);let \
+O=_.indexOf(c);if((T.ctrlKey||T.metaKey)!=ce.isolate){let $=_.some((V,q)=>q>\
+0&&q!=O&&V.show);_.forEach((V,q)=>{q>0&&_n(q,$?q==O?No:xr:No,!0,et.setSeries\
+)})}else _n(O,{show:!c.show},!0,et.setSeries)},!1),Do&&Ct(Oc,v,T=>{Q._lock||\
+(lo(T),_n(_.indexOf(c),zo,!0,et.setSeries))},!1));for(var P in Nn){let T=pn(\
+"td",sg,h);T.textContent="--",g.push(T)}return[h,g]}let oo=new Map;function \
 Ct(c,m,g,h=!0){let v=oo.get(m)||{},w=Q.bind[c](o,m,g,h);w&&(ko(c,m,v[c]=w),o\
-o.set(m,v))}function Ro(c,m,g){let h=oo.get(m)||{};for(let v in h)(c==null||\
-v==c)&&(Oa(v,m,h[v]),delete h[v]);c==null&&oo.delete(m)}let Rn=0,ro=0,ue=0,I\
-=0,je=0,ot=0,Oo=je,so=ot,vn=ue,io=I,Ft=0,Yt=0,jt=0,ln=0;o.bbox={};let Pi=!1,\
-as=!1,Lo=!1,ao=!1,ls=!1,Zt=!1;function Ci(c,m,g){(g||c!=o.width||m!=o.height\
-)&&vl(c,m),Vo(!1),Lo=!0,as=!0,Fo()}function vl(c,m){o.width=Rn=ue=c,o.height\
+o.set(m,v))}function To(c,m,g){let h=oo.get(m)||{};for(let v in h)(c==null||\
+v==c)&&(La(v,m,h[v]),delete h[v]);c==null&&oo.delete(m)}let Tn=0,ro=0,ue=0,I\
+=0,je=0,ot=0,Lo=je,so=ot,vn=ue,io=I,Ft=0,Yt=0,jt=0,ln=0;o.bbox={};let Pi=!1,\
+as=!1,Oo=!1,ao=!1,ls=!1,Zt=!1;function Ci(c,m,g){(g||c!=o.width||m!=o.height\
+)&&vl(c,m),Vo(!1),Oo=!0,as=!0,Fo()}function vl(c,m){o.width=Tn=ue=c,o.height\
 =ro=I=m,je=ot=0,wm(),_m();let g=o.bbox;Ft=g.left=wo(je*Se,.5),Yt=g.top=wo(ot\
 *Se,.5),jt=g.width=wo(ue*Se,.5),ln=g.height=wo(I*Se,.5)}let ym=3;function bm\
-(){let c=!1,m=0;for(;!c;){m++;let g=Rm(m),h=Om(m);c=m==ym||g&&h,c||(vl(o.wid\
+(){let c=!1,m=0;for(;!c;){m++;let g=Tm(m),h=Lm(m);c=m==ym||g&&h,c||(vl(o.wid\
 th,o.height),as=!0)}}function vm({width:c,height:m}){Ci(c,m)}o.setSize=vm;fu\
 nction wm(){let c=!1,m=!1,g=!1,h=!1;j.forEach((v,w)=>{if(v.show&&v._show){le\
-t{side:P,_size:R}=v,L=P%2,A=v.label!=null?v.labelSize:0,V=R+A;V>0&&(L?(ue-=V\
+t{side:P,_size:T}=v,O=P%2,$=v.label!=null?v.labelSize:0,V=T+$;V>0&&(O?(ue-=V\
 ,P==3?(je+=V,h=!0):g=!0):(I-=V,P==0?(ot+=V,c=!0):m=!0))}}),uo[0]=c,uo[1]=g,u\
 o[2]=m,uo[3]=h,ue-=Hn[1]+Hn[3],je+=Hn[3],I-=Hn[2]+Hn[0],ot+=Hn[0]}function _\
 m(){let c=je+ue,m=ot+I,g=je,h=ot;function v(w,P){switch(w){case 1:return c+=\
 P,c-P;case 2:return m+=P,m-P;case 3:return g-=P,g+P;case 0:return h-=P,h+P}}\
-j.forEach((w,P)=>{if(w.show&&w._show){let R=w.side;w._pos=v(R,w._size),w.lab\
-el!=null&&(w._lpos=v(R,w.labelSize))}})}if(Q.dataIdx==null){let c=Q.hover,m=\
+j.forEach((w,P)=>{if(w.show&&w._show){let T=w.side;w._pos=v(T,w._size),w.lab\
+el!=null&&(w._lpos=v(T,w.labelSize))}})}if(Q.dataIdx==null){let c=Q.hover,m=\
 c.skip=new Set(c.skip??[]);m.add(void 0);let g=c.prox=me(c.prox),h=c.bias??=\
-0;Q.dataIdx=(v,w,P,R)=>{if(w==0)return P;let L=P,A=g(v,w,P,R)??Le,V=A>=0&&A<\
-Le,q=D.ori==0?ue:I,se=Q.left,xe=t[0],ve=t[w];if(m.has(ve[P])){L=null;let de=\
+0;Q.dataIdx=(v,w,P,T)=>{if(w==0)return P;let O=P,$=g(v,w,P,T)??Oe,V=$>=0&&$<\
+Oe,q=D.ori==0?ue:I,se=Q.left,xe=t[0],ve=t[w];if(m.has(ve[P])){O=null;let de=\
 null,ee=null,z;if(h==0||h==-1)for(z=P;de==null&&z-- >0;)m.has(ve[z])||(de=z)\
 ;if(h==0||h==1)for(z=P;ee==null&&z++<ve.length;)m.has(ve[z])||(ee=z);if(de!=\
 null||ee!=null)if(V){let Ee=de==null?-1/0:E(xe[de],D,q,0),Be=ee==null?1/0:E(\
-xe[ee],D,q,0),pt=se-Ee,Ne=Be-se;pt<=Ne?pt<=A&&(L=de):Ne<=A&&(L=ee)}else L=ee\
-==null?de:de==null?ee:P-de<=ee-P?de:ee}else V&&lt(se-E(xe[P],D,q,0))>A&&(L=n\
-ull);return L}}let lo=c=>{Q.event=c};Q.idxs=Te,Q._lock=!1;let kt=Q.points;kt\
+xe[ee],D,q,0),pt=se-Ee,Ne=Be-se;pt<=Ne?pt<=$&&(O=de):Ne<=$&&(O=ee)}else O=ee\
+==null?de:de==null?ee:P-de<=ee-P?de:ee}else V&&lt(se-E(xe[P],D,q,0))>$&&(O=n\
+ull);return O}}let lo=c=>{Q.event=c};Q.idxs=Re,Q._lock=!1;let kt=Q.points;kt\
 .show=me(kt.show),kt.size=me(kt.size),kt.stroke=me(kt.stroke),kt.width=me(kt\
 .width),kt.fill=me(kt.fill);let wn=o.focus=tt({},e.focus||{alpha:.3},Q.focus\
-),Do=wn.prox>=0,jo=Do&&kt.one,Xt=[],Ao=[],$o=[];function wl(c,m){let g=kt.sh\
+),Do=wn.prox>=0,jo=Do&&kt.one,Xt=[],$o=[],Ao=[];function wl(c,m){let g=kt.sh\
 ow(o,m);if(g instanceof HTMLElement)return Bt(g,Xp),Bt(g,c.class),Cn(g,-10,-\
 10,ue,I),x.insertBefore(g,Xt[m]),g}function _l(c,m){if(r==1||m>0){let g=r==1\
 &&N[c.scale].time,h=c.value;c.value=g?Bc(h)?ed(pe,Xc(h,G)):h||be:h||mh,c.lab\
 el=c.label||(g?sh:rh)}if(jo||m>0){c.width=c.width==null?1:c.width,c.paths=c.\
-paths||Mh||yg,c.fillTo=me(c.fillTo||bh),c.pxAlign=+_e(c.pxAlign,T),c.pxRound\
+paths||Mh||yg,c.fillTo=me(c.fillTo||bh),c.pxAlign=+_e(c.pxAlign,R),c.pxRound\
 =ud(c.pxAlign),c.stroke=me(c.stroke||null),c.fill=me(c.fill||null),c._stroke\
-=c._fill=c._paths=c._focus=null;let g=ph(Lt(1,c.width),1),h=c.points=tt({},{\
-size:g,width:Lt(1,g*.2),stroke:c.stroke,space:g*2,paths:Th,_stroke:null,_fil\
+=c._fill=c._paths=c._focus=null;let g=ph(Ot(1,c.width),1),h=c.points=tt({},{\
+size:g,width:Ot(1,g*.2),stroke:c.stroke,space:g*2,paths:Rh,_stroke:null,_fil\
 l:null},c.points);h.show=me(h.show),h.filter=me(h.filter),h.fill=me(h.fill),\
 h.stroke=me(h.stroke),h.paths=me(h.paths),h.pxAlign=c.pxAlign}if(nt){let g=i\
-s(c,m);Qe.splice(m,0,g[0]),bn.splice(m,0,g[1]),ce.values.push(null)}if(Pt){T\
+s(c,m);Qe.splice(m,0,g[0]),bn.splice(m,0,g[1]),ce.values.push(null)}if(Pt){R\
 e.splice(m,0,null);let g=null;jo?m==0&&(g=wl(c,m)):m>0&&(g=wl(c,m)),Xt.splic\
-e(m,0,g),Ao.splice(m,0,0),$o.splice(m,0,0)}mt("addSeries",m)}function xm(c,m\
+e(m,0,g),$o.splice(m,0,0),Ao.splice(m,0,0)}mt("addSeries",m)}function xm(c,m\
 ){m=m??_.length,c=r==1?Ea(c,m,nd,ad):Ea(c,m,{},id),_.splice(m,0,c),_l(_[m],m\
 )}o.addSeries=xm;function km(c){if(_.splice(c,1),nt){ce.values.splice(c,1),b\
-n.splice(c,1);let m=Qe.splice(c,1)[0];Ro(null,m.firstChild),m.remove()}Pt&&(\
-Te.splice(c,1),Xt.splice(c,1)[0].remove(),Ao.splice(c,1),$o.splice(c,1)),mt(\
+n.splice(c,1);let m=Qe.splice(c,1)[0];To(null,m.firstChild),m.remove()}Pt&&(\
+Re.splice(c,1),Xt.splice(c,1)[0].remove(),$o.splice(c,1),Ao.splice(c,1)),mt(\
 "delSeries",c)}o.delSeries=km;let uo=[!1,!1,!1,!1];function Sm(c,m){if(c._sh\
 ow=c.show,c.show){let g=c.side%2,h=N[c.scale];h==null&&(c.scale=g?_[1].scale\
 :F,h=N[c.scale]);let v=h.time;c.size=me(c.size),c.space=me(c.space),c.rotate\
 =me(c.rotate),eo(c.incrs)&&c.incrs.forEach(P=>{!to.has(P)&&to.set(P,xd(P))})\
-,c.incrs=me(c.incrs||(h.distr==2?Fg:v?O==1?qg:Qg:_o)),c.splits=me(c.splits||\
+,c.incrs=me(c.incrs||(h.distr==2?Fg:v?L==1?qg:Qg:_o)),c.splits=me(c.splits||\
 (v&&h.distr==1?Dt:h.distr==3?Da:h.distr==4?lh:ah)),c.stroke=me(c.stroke),c.g\
 rid.stroke=me(c.grid.stroke),c.ticks.stroke=me(c.ticks.stroke),c.border.stro\
 ke=me(c.border.stroke);let w=c.values;c.values=eo(w)&&!eo(w[0])?me(w):v?eo(w\
@@ -1382,41 +1382,41 @@ ke=me(c.border.stroke);let w=c.values;c.values=eo(w)&&!eo(w[0])?me(w):v?eo(w\
 3&&h.log==10?dh:h.distr==3&&h.log==2?fh:wd)),c.font=md(c.font),c.labelFont=m\
 d(c.labelFont),c._size=c.size(o,null,m,0),c._space=c._rotate=c._incrs=c._fou\
 nd=c._splits=c._values=null,c._size>0&&(uo[m]=!0,c._el=rn(Kp,y))}}function k\
-r(c,m,g,h){let[v,w,P,R]=g,L=m%2,A=0;return L==0&&(R||w)&&(A=m==0&&!v||m==2&&\
-!P?at(td.size/3):0),L==1&&(v||P)&&(A=m==1&&!w||m==3&&!R?at(rd.size/2):0),A}l\
+r(c,m,g,h){let[v,w,P,T]=g,O=m%2,$=0;return O==0&&(T||w)&&($=m==0&&!v||m==2&&\
+!P?at(td.size/3):0),O==1&&(v||P)&&($=m==1&&!w||m==3&&!T?at(rd.size/2):0),$}l\
 et xl=o.padding=(e.padding||[kr,kr,kr,kr]).map(c=>me(_e(c,kr))),Hn=o._paddin\
 g=xl.map((c,m)=>c(o,m,uo,0)),yt,ut=null,ct=null,us=r==1?_[0].idxs:null,un=nu\
 ll,Sr=!1;function kl(c,m){if(t=c??[],o.data=o._data=t,r==2){yt=0;for(let g=1\
 ;g<_.length;g++)yt+=t[g][0].length}else{t.length==0&&(o.data=o._data=t=[[]])\
 ,un=t[0],yt=un.length;let g=t;if(X==2){g=t.slice();let h=g[0]=Array(yt);for(\
-let v=0;v<yt;v++)h[v]=v}o._data=t=g}if(Vo(!0),mt("setData"),X==2&&(Lo=!0),m!\
+let v=0;v<yt;v++)h[v]=v}o._data=t=g}if(Vo(!0),mt("setData"),X==2&&(Oo=!0),m!\
 ==!1){let g=D;g.auto(o,Sr)?Mi():Qn(F,g.min,g.max),ao=ao||Q.left>=0,Zt=!0,Fo(\
 )}}o.setData=kl;function Mi(){Sr=!0;let c,m;r==1&&(yt>0?(ut=us[0]=0,ct=us[1]\
 =yt-1,c=t[0][ut],m=t[0][ct],X==2?(c=ut,m=ct):c==m&&(X==3?[c,m]=Gs(c,c,D.log,\
-!1):X==4?[c,m]=qa(c,c,D.log,!1):D.time?m=c+at(86400/O):[c,m]=zs(c,m,Ha,!0)))\
-:(ut=us[0]=c=null,ct=us[1]=m=null)),Qn(F,c,m)}let cs,Eo,Ti,Ni,Ri,Oi,Li,Di,ji\
-,At;function Sl(c,m,g,h,v,w){c??=Rc,g??=Qa,h??="butt",v??=Rc,w??="round",c!=\
-cs&&(p.strokeStyle=cs=c),v!=Eo&&(p.fillStyle=Eo=v),m!=Ti&&(p.lineWidth=Ti=m)\
-,w!=Ri&&(p.lineJoin=Ri=w),h!=Oi&&(p.lineCap=Oi=h),g!=Ni&&p.setLineDash(Ni=g)\
-}function Pl(c,m,g,h){m!=Eo&&(p.fillStyle=Eo=m),c!=Li&&(p.font=Li=c),g!=Di&&\
-(p.textAlign=Di=g),h!=ji&&(p.textBaseline=ji=h)}function Ai(c,m,g,h,v=0){if(\
+!1):X==4?[c,m]=qa(c,c,D.log,!1):D.time?m=c+at(86400/L):[c,m]=zs(c,m,Ha,!0)))\
+:(ut=us[0]=c=null,ct=us[1]=m=null)),Qn(F,c,m)}let cs,Eo,Ri,Ni,Ti,Li,Oi,Di,ji\
+,$t;function Sl(c,m,g,h,v,w){c??=Tc,g??=Qa,h??="butt",v??=Tc,w??="round",c!=\
+cs&&(p.strokeStyle=cs=c),v!=Eo&&(p.fillStyle=Eo=v),m!=Ri&&(p.lineWidth=Ri=m)\
+,w!=Ti&&(p.lineJoin=Ti=w),h!=Li&&(p.lineCap=Li=h),g!=Ni&&p.setLineDash(Ni=g)\
+}function Pl(c,m,g,h){m!=Eo&&(p.fillStyle=Eo=m),c!=Oi&&(p.font=Oi=c),g!=Di&&\
+(p.textAlign=Di=g),h!=ji&&(p.textBaseline=ji=h)}function $i(c,m,g,h,v=0){if(\
 h.length>0&&c.auto(o,Sr)&&(m==null||m.min==null)){let w=_e(ut,0),P=_e(ct,h.l\
-ength-1),R=g.min==null?dg(h,w,P,v,c.distr==3):[g.min,g.max];c.min=hn(c.min,g\
-.min=R[0]),c.max=Lt(c.max,g.max=R[1])}}let Cl={min:null,max:null};function P\
+ength-1),T=g.min==null?dg(h,w,P,v,c.distr==3):[g.min,g.max];c.min=hn(c.min,g\
+.min=T[0]),c.max=Ot(c.max,g.max=T[1])}}let Cl={min:null,max:null};function P\
 m(){for(let h in N){let v=N[h];K[h]==null&&(v.min==null||K[F]!=null&&v.auto(\
 o,Sr))&&(K[h]=Cl)}for(let h in N){let v=N[h];K[h]==null&&v.from!=null&&K[v.f\
 rom]!=null&&(K[h]=Cl)}K[F]!=null&&Vo(!0);let c={};for(let h in K){let v=K[h]\
 ;if(v!=null){let w=c[h]=mr(N[h],wg);if(v.min!=null)tt(w,v);else if(h!=F||r==\
 2)if(yt==0&&w.from==null){let P=w.range(o,null,null,h);w.min=P[0],w.max=P[1]\
-}else w.min=Le,w.max=-Le}}if(yt>0){_.forEach((h,v)=>{if(r==1){let w=h.scale,\
-P=K[w];if(P==null)return;let R=c[w];if(v==0){let L=R.range(o,R.min,R.max,w);\
-R.min=L[0],R.max=L[1],ut=gn(R.min,t[0]),ct=gn(R.max,t[0]),ct-ut>1&&(t[0][ut]\
-<R.min&&ut++,t[0][ct]>R.max&&ct--),h.min=un[ut],h.max=un[ct]}else h.show&&h.\
-auto&&Ai(R,P,h,t[v],h.sorted);h.idxs[0]=ut,h.idxs[1]=ct}else if(v>0&&h.show&\
-&h.auto){let[w,P]=h.facets,R=w.scale,L=P.scale,[A,V]=t[v],q=c[R],se=c[L];q!=\
-null&&Ai(q,K[R],w,A,w.sorted),se!=null&&Ai(se,K[L],P,V,P.sorted),h.min=P.min\
+}else w.min=Oe,w.max=-Oe}}if(yt>0){_.forEach((h,v)=>{if(r==1){let w=h.scale,\
+P=K[w];if(P==null)return;let T=c[w];if(v==0){let O=T.range(o,T.min,T.max,w);\
+T.min=O[0],T.max=O[1],ut=gn(T.min,t[0]),ct=gn(T.max,t[0]),ct-ut>1&&(t[0][ut]\
+<T.min&&ut++,t[0][ct]>T.max&&ct--),h.min=un[ut],h.max=un[ct]}else h.show&&h.\
+auto&&$i(T,P,h,t[v],h.sorted);h.idxs[0]=ut,h.idxs[1]=ct}else if(v>0&&h.show&\
+&h.auto){let[w,P]=h.facets,T=w.scale,O=P.scale,[$,V]=t[v],q=c[T],se=c[O];q!=\
+null&&$i(q,K[T],w,$,w.sorted),se!=null&&$i(se,K[O],P,V,P.sorted),h.min=P.min\
 ,h.max=P.max}});for(let h in c){let v=c[h],w=K[h];if(v.from==null&&(w==null|\
-|w.min==null)){let P=v.range(o,v.min==Le?null:v.min,v.max==-Le?null:v.max,h)\
+|w.min==null)){let P=v.range(o,v.min==Oe?null:v.min,v.max==-Oe?null:v.max,h)\
 ;v.min=P[0],v.max=P[1]}}}for(let h in c){let v=c[h];if(v.from!=null){let w=c\
 [v.from];if(w.min==null)v.min=v.max=null;else{let P=v.range(o,w.min,w.max,h)\
 ;v.min=P[0],v.max=P[1]}}}let m={},g=!1;for(let h in c){let v=c[h],w=N[h];if(\
@@ -1424,201 +1424,201 @@ w.min!=v.min||w.max!=v.max){w.min=v.min,w.max=v.max;let P=w.distr;w._min=P==\
 3?Fn(w.min):P==4?Sa(w.min,w.asinh):P==100?w.fwd(w.min):w.min,w._max=P==3?Fn(\
 w.max):P==4?Sa(w.max,w.asinh):P==100?w.fwd(w.max):w.max,m[h]=g=!0}}if(g){_.f\
 orEach((h,v)=>{r==2?v>0&&m.y&&(h._paths=null):m[h.scale]&&(h._paths=null)});\
-for(let h in m)Lo=!0,mt("setScale",h);Pt&&Q.left>=0&&(ao=Zt=!0)}for(let h in\
- K)K[h]=null}function Cm(c){let m=La(ut-1,0,yt-1),g=La(ct+1,0,yt-1);for(;c[m\
+for(let h in m)Oo=!0,mt("setScale",h);Pt&&Q.left>=0&&(ao=Zt=!0)}for(let h in\
+ K)K[h]=null}function Cm(c){let m=Oa(ut-1,0,yt-1),g=Oa(ct+1,0,yt-1);for(;c[m\
 ]==null&&m>0;)m--;for(;c[g]==null&&g<yt-1;)g++;return[m,g]}function Mm(){if(\
-yt>0){let c=_.some(m=>m._focus)&&At!=wn.alpha;c&&(p.globalAlpha=At=wn.alpha)\
+yt>0){let c=_.some(m=>m._focus)&&$t!=wn.alpha;c&&(p.globalAlpha=$t=wn.alpha)\
 ,_.forEach((m,g)=>{if(g>0&&m.show&&(Ml(g,!1),Ml(g,!0),m._paths==null)){let h\
-=At;At!=m.alpha&&(p.globalAlpha=At=m.alpha);let v=r==2?[0,t[g][0].length-1]:\
-Cm(t[g]);m._paths=m.paths(o,g,v[0],v[1]),At!=h&&(p.globalAlpha=At=h)}}),_.fo\
-rEach((m,g)=>{if(g>0&&m.show){let h=At;At!=m.alpha&&(p.globalAlpha=At=m.alph\
-a),m._paths!=null&&Tl(g,!1);{let v=m._paths!=null?m._paths.gaps:null,w=m.poi\
+=$t;$t!=m.alpha&&(p.globalAlpha=$t=m.alpha);let v=r==2?[0,t[g][0].length-1]:\
+Cm(t[g]);m._paths=m.paths(o,g,v[0],v[1]),$t!=h&&(p.globalAlpha=$t=h)}}),_.fo\
+rEach((m,g)=>{if(g>0&&m.show){let h=$t;$t!=m.alpha&&(p.globalAlpha=$t=m.alph\
+a),m._paths!=null&&Rl(g,!1);{let v=m._paths!=null?m._paths.gaps:null,w=m.poi\
 nts.show(o,g,ut,ct,v),P=m.points.filter(o,g,w,v);(w||P)&&(m.points._paths=m.\
-points.paths(o,g,ut,ct,P),Tl(g,!0))}At!=h&&(p.globalAlpha=At=h),mt("drawSeri\
-es",g)}}),c&&(p.globalAlpha=At=1)}}function Ml(c,m){let g=m?_[c].points:_[c]\
-;g._stroke=g.stroke(o,c),g._fill=g.fill(o,c)}function Tl(c,m){let g=m?_[c].p\
-oints:_[c],{stroke:h,fill:v,clip:w,flags:P,_stroke:R=g._stroke,_fill:L=g._fi\
-ll,_width:A=g.width}=g._paths;A=De(A*Se,3);let V=null,q=A%2/2;m&&L==null&&(L\
-=A>0?"#fff":R);let se=g.pxAlign==1&&q>0;if(se&&p.translate(q,q),!m){let xe=F\
-t-A/2,ve=Yt-A/2,de=jt+A,ee=ln+A;V=new Path2D,V.rect(xe,ve,de,ee)}m?$i(R,A,g.\
-dash,g.cap,L,h,v,P,w):Tm(c,R,A,g.dash,g.cap,L,h,v,P,V,w),se&&p.translate(-q,\
--q)}function Tm(c,m,g,h,v,w,P,R,L,A,V){let q=!1;L!=0&&ne.forEach((se,xe)=>{i\
+points.paths(o,g,ut,ct,P),Rl(g,!0))}$t!=h&&(p.globalAlpha=$t=h),mt("drawSeri\
+es",g)}}),c&&(p.globalAlpha=$t=1)}}function Ml(c,m){let g=m?_[c].points:_[c]\
+;g._stroke=g.stroke(o,c),g._fill=g.fill(o,c)}function Rl(c,m){let g=m?_[c].p\
+oints:_[c],{stroke:h,fill:v,clip:w,flags:P,_stroke:T=g._stroke,_fill:O=g._fi\
+ll,_width:$=g.width}=g._paths;$=De($*Se,3);let V=null,q=$%2/2;m&&O==null&&(O\
+=$>0?"#fff":T);let se=g.pxAlign==1&&q>0;if(se&&p.translate(q,q),!m){let xe=F\
+t-$/2,ve=Yt-$/2,de=jt+$,ee=ln+$;V=new Path2D,V.rect(xe,ve,de,ee)}m?Ai(T,$,g.\
+dash,g.cap,O,h,v,P,w):Rm(c,T,$,g.dash,g.cap,O,h,v,P,V,w),se&&p.translate(-q,\
+-q)}function Rm(c,m,g,h,v,w,P,T,O,$,V){let q=!1;O!=0&&ne.forEach((se,xe)=>{i\
 f(se.series[0]==c){let ve=_[se.series[1]],de=t[se.series[1]],ee=(ve._paths||\
 Ur).band;eo(ee)&&(ee=se.dir==1?ee[0]:ee[1]);let z,Ee=null;ve.show&&ee&&mg(de\
-,ut,ct)?(Ee=se.fill(o,xe)||w,z=ve._paths.clip):ee=null,$i(m,g,h,v,Ee,P,R,L,A\
-,V,z,ee),q=!0}}),q||$i(m,g,h,v,w,P,R,L,A,V)}let Nl=pr|Aa;function $i(c,m,g,h\
-,v,w,P,R,L,A,V,q){Sl(c,m,g,h,v),(L||A||q)&&(p.save(),L&&p.clip(L),A&&p.clip(\
-A)),q?(R&Nl)==Nl?(p.clip(q),V&&p.clip(V),fs(v,P),ds(c,w,m)):R&Aa?(fs(v,P),p.\
-clip(q),ds(c,w,m)):R&pr&&(p.save(),p.clip(q),V&&p.clip(V),fs(v,P),p.restore(\
-),ds(c,w,m)):(fs(v,P),ds(c,w,m)),(L||A||q)&&p.restore()}function ds(c,m,g){g\
+,ut,ct)?(Ee=se.fill(o,xe)||w,z=ve._paths.clip):ee=null,Ai(m,g,h,v,Ee,P,T,O,$\
+,V,z,ee),q=!0}}),q||Ai(m,g,h,v,w,P,T,O,$,V)}let Nl=pr|$a;function Ai(c,m,g,h\
+,v,w,P,T,O,$,V,q){Sl(c,m,g,h,v),(O||$||q)&&(p.save(),O&&p.clip(O),$&&p.clip(\
+$)),q?(T&Nl)==Nl?(p.clip(q),V&&p.clip(V),fs(v,P),ds(c,w,m)):T&$a?(fs(v,P),p.\
+clip(q),ds(c,w,m)):T&pr&&(p.save(),p.clip(q),V&&p.clip(V),fs(v,P),p.restore(\
+),ds(c,w,m)):(fs(v,P),ds(c,w,m)),(O||$||q)&&p.restore()}function ds(c,m,g){g\
 >0&&(m instanceof Map?m.forEach((h,v)=>{p.strokeStyle=cs=v,p.stroke(h)}):m!=\
 null&&c&&p.stroke(m))}function fs(c,m){m instanceof Map?m.forEach((g,h)=>{p.\
 fillStyle=Eo=h,p.fill(g)}):m!=null&&c&&p.fill(m)}function Nm(c,m,g,h){let v=\
-j[c],w;if(h<=0)w=[0,0];else{let P=v._space=v.space(o,c,m,g,h),R=v._incrs=v.i\
-ncrs(o,c,m,g,h,P);w=jh(m,g,R,h,P)}return v._found=w}function Ei(c,m,g,h,v,w,\
-P,R,L,A){let V=P%2/2;T==1&&p.translate(V,V),Sl(R,P,L,A,R),p.beginPath();let \
+j[c],w;if(h<=0)w=[0,0];else{let P=v._space=v.space(o,c,m,g,h),T=v._incrs=v.i\
+ncrs(o,c,m,g,h,P);w=jh(m,g,T,h,P)}return v._found=w}function Ei(c,m,g,h,v,w,\
+P,T,O,$){let V=P%2/2;R==1&&p.translate(V,V),Sl(T,P,O,$,T),p.beginPath();let \
 q,se,xe,ve,de=v+(h==0||h==3?-w:w);g==0?(se=v,ve=de):(q=v,xe=de);for(let ee=0\
 ;ee<c.length;ee++)m[ee]!=null&&(g==0?q=xe=c[ee]:se=ve=c[ee],p.moveTo(q,se),p\
-.lineTo(xe,ve));p.stroke(),T==1&&p.translate(-V,-V)}function Rm(c){let m=!0;\
+.lineTo(xe,ve));p.stroke(),R==1&&p.translate(-V,-V)}function Tm(c){let m=!0;\
 return j.forEach((g,h)=>{if(!g.show)return;let v=N[g.scale];if(v.min==null){\
 g._show&&(m=!1,g._show=!1,Vo(!1));return}else g._show||(m=!1,g._show=!0,Vo(!\
-1));let w=g.side,P=w%2,{min:R,max:L}=v,[A,V]=Nm(h,R,L,P==0?ue:I);if(V==0)ret\
-urn;let q=v.distr==2,se=g._splits=g.splits(o,h,R,L,A,V,q),xe=v.distr==2?se.m\
-ap(z=>un[z]):se,ve=v.distr==2?un[se[1]]-un[se[0]]:A,de=g._values=g.values(o,\
+1));let w=g.side,P=w%2,{min:T,max:O}=v,[$,V]=Nm(h,T,O,P==0?ue:I);if(V==0)ret\
+urn;let q=v.distr==2,se=g._splits=g.splits(o,h,T,O,$,V,q),xe=v.distr==2?se.m\
+ap(z=>un[z]):se,ve=v.distr==2?un[se[1]]-un[se[0]]:$,de=g._values=g.values(o,\
 g.filter(o,xe,h,V,ve),h,V,ve);g._rotate=w==2?g.rotate(o,de,h,V):0;let ee=g._\
 size;g._size=sn(g.size(o,de,h,c)),ee!=null&&g._size!=ee&&(m=!1)}),m}function\
- Om(c){let m=!0;return xl.forEach((g,h)=>{let v=g(o,h,uo,c);v!=Hn[h]&&(m=!1)\
-,Hn[h]=v}),m}function Lm(){for(let c=0;c<j.length;c++){let m=j[c];if(!m.show\
-||!m._show)continue;let g=m.side,h=g%2,v,w,P=m.stroke(o,c),R=g==0||g==3?-1:1\
-,[L,A]=m._found;if(m.label!=null){let Tt=m.labelGap*R,Ht=at((m._lpos+Tt)*Se)\
+ Lm(c){let m=!0;return xl.forEach((g,h)=>{let v=g(o,h,uo,c);v!=Hn[h]&&(m=!1)\
+,Hn[h]=v}),m}function Om(){for(let c=0;c<j.length;c++){let m=j[c];if(!m.show\
+||!m._show)continue;let g=m.side,h=g%2,v,w,P=m.stroke(o,c),T=g==0||g==3?-1:1\
+,[O,$]=m._found;if(m.label!=null){let Rt=m.labelGap*T,Ht=at((m._lpos+Rt)*Se)\
 ;Pl(m.labelFont[0],P,"center",g==2?"top":Nc),p.save(),h==1?(v=w=0,p.translat\
 e(Ht,at(Yt+ln/2)),p.rotate((g==3?-Js:Js)/2)):(v=at(Ft+jt/2),w=Ht);let mo=bd(\
-m.label)?m.label(o,c,L,A):m.label;p.fillText(mo,v,w),p.restore()}if(A==0)con\
+m.label)?m.label(o,c,O,$):m.label;p.fillText(mo,v,w),p.restore()}if($==0)con\
 tinue;let V=N[m.scale],q=h==0?jt:ln,se=h==0?Ft:Yt,xe=m._splits,ve=V.distr==2\
-?xe.map(Tt=>un[Tt]):xe,de=V.distr==2?un[xe[1]]-un[xe[0]]:L,ee=m.ticks,z=m.bo\
+?xe.map(Rt=>un[Rt]):xe,de=V.distr==2?un[xe[1]]-un[xe[0]]:O,ee=m.ticks,z=m.bo\
 rder,Ee=ee.show?ee.size:0,Be=at(Ee*Se),pt=at((m.alignTo==2?m._size-Ee-m.gap:\
-m.gap)*Se),Ne=m._rotate*-Js/180,Ge=C(m._pos*Se),It=(Be+pt)*R,Mt=Ge+It;w=h==0\
+m.gap)*Se),Ne=m._rotate*-Js/180,Ge=C(m._pos*Se),It=(Be+pt)*T,Mt=Ge+It;w=h==0\
 ?Mt:0,v=h==1?Mt:0;let en=m.font[0],cn=m.align==1?lr:m.align==2?_a:Ne>0?lr:Ne\
 <0?_a:h==0?"center":g==3?_a:lr,kn=Ne||h==1?"middle":g==2?"top":Nc;Pl(en,P,cn\
-,kn);let qt=m.font[1]*m.lineGap,tn=xe.map(Tt=>C(l(Tt,V,q,se))),dn=m._values;\
-for(let Tt=0;Tt<dn.length;Tt++){let Ht=dn[Tt];if(Ht!=null){h==0?v=tn[Tt]:w=t\
-n[Tt],Ht=""+Ht;let mo=Ht.indexOf(\`
+,kn);let qt=m.font[1]*m.lineGap,tn=xe.map(Rt=>C(l(Rt,V,q,se))),dn=m._values;\
+for(let Rt=0;Rt<dn.length;Rt++){let Ht=dn[Rt];if(Ht!=null){h==0?v=tn[Rt]:w=t\
+n[Rt],Ht=""+Ht;let mo=Ht.indexOf(\`
 \`)==-1?[Ht]:Ht.split(/\\n/gm);for(let Nt=0;Nt<mo.length;Nt++){let Gl=mo[Nt]\
 ;Ne?(p.save(),p.translate(v,w+Nt*qt),p.rotate(Ne),p.fillText(Gl,0,0),p.resto\
-re()):p.fillText(Gl,v,w+Nt*qt)}}}ee.show&&Ei(tn,ee.filter(o,ve,c,A,de),h,g,G\
+re()):p.fillText(Gl,v,w+Nt*qt)}}}ee.show&&Ei(tn,ee.filter(o,ve,c,$,de),h,g,G\
 e,Be,De(ee.width*Se,3),ee.stroke(o,c),ee.dash,ee.cap);let Sn=m.grid;Sn.show&\
-&Ei(tn,Sn.filter(o,ve,c,A,de),h,h==0?2:1,h==0?Yt:Ft,h==0?ln:jt,De(Sn.width*S\
+&Ei(tn,Sn.filter(o,ve,c,$,de),h,h==0?2:1,h==0?Yt:Ft,h==0?ln:jt,De(Sn.width*S\
 e,3),Sn.stroke(o,c),Sn.dash,Sn.cap),z.show&&Ei([Ge],[1],h==0?1:0,h==0?1:2,h=\
 =1?Yt:Ft,h==1?ln:jt,De(z.width*Se,3),z.stroke(o,c),z.dash,z.cap)}mt("drawAxe\
 s")}function Vo(c){_.forEach((m,g)=>{g>0&&(m._paths=null,c&&(r==1?(m.min=nul\
 l,m.max=null):m.facets.forEach(h=>{h.min=null,h.max=null})))})}let ms=!1,Vi=\
 !1,Pr=[];function Dm(){Vi=!1;for(let c=0;c<Pr.length;c++)mt(...Pr[c]);Pr.len\
-gth=0}function Fo(){ms||(Mg(Rl),ms=!0)}function jm(c,m=!1){ms=!0,Vi=m,c(o),R\
-l(),m&&Pr.length>0&&queueMicrotask(Dm)}o.batch=jm;function Rl(){if(Pi&&(Pm()\
-,Pi=!1),Lo&&(bm(),Lo=!1),as){if(Ve(b,lr,je),Ve(b,"top",ot),Ve(b,Wr,ue),Ve(b,\
-Br,I),Ve(x,lr,je),Ve(x,"top",ot),Ve(x,Wr,ue),Ve(x,Br,I),Ve(y,Wr,Rn),Ve(y,Br,\
-ro),d.width=at(Rn*Se),d.height=at(ro*Se),j.forEach(({_el:c,_show:m,_size:g,_\
+gth=0}function Fo(){ms||(Mg(Tl),ms=!0)}function jm(c,m=!1){ms=!0,Vi=m,c(o),T\
+l(),m&&Pr.length>0&&queueMicrotask(Dm)}o.batch=jm;function Tl(){if(Pi&&(Pm()\
+,Pi=!1),Oo&&(bm(),Oo=!1),as){if(Ve(b,lr,je),Ve(b,"top",ot),Ve(b,Wr,ue),Ve(b,\
+Br,I),Ve(x,lr,je),Ve(x,"top",ot),Ve(x,Wr,ue),Ve(x,Br,I),Ve(y,Wr,Tn),Ve(y,Br,\
+ro),d.width=at(Tn*Se),d.height=at(ro*Se),j.forEach(({_el:c,_show:m,_size:g,_\
 pos:h,side:v})=>{if(c!=null)if(m){let w=v===3||v===0?g:0,P=v%2==1;Ve(c,P?"le\
 ft":"top",h-w),Ve(c,P?"width":"height",g),Ve(c,P?"top":"left",P?ot:je),Ve(c,\
-P?"height":"width",P?I:ue),Ra(c,xo)}else Bt(c,xo)}),cs=Eo=Ti=Ri=Oi=Li=Di=ji=\
-Ni=null,At=1,Tr(!0),je!=Oo||ot!=so||ue!=vn||I!=io){Vo(!1);let c=ue/vn,m=I/io\
+P?"height":"width",P?I:ue),Ta(c,xo)}else Bt(c,xo)}),cs=Eo=Ri=Ti=Li=Oi=Di=ji=\
+Ni=null,$t=1,Rr(!0),je!=Lo||ot!=so||ue!=vn||I!=io){Vo(!1);let c=ue/vn,m=I/io\
 ;if(Pt&&!ao&&Q.left>=0){Q.left*=c,Q.top*=m,Io&&Cn(Io,at(Q.left),0,ue,I),qo&&\
-Cn(qo,0,at(Q.top),ue,I);for(let g=0;g<Xt.length;g++){let h=Xt[g];h!=null&&(A\
-o[g]*=c,$o[g]*=m,Cn(h,sn(Ao[g]),sn($o[g]),ue,I))}}if($e.show&&!ls&&$e.left>=\
-0&&$e.width>0){$e.left*=c,$e.width*=c,$e.top*=m,$e.height*=m;for(let g in Qi\
-)Ve(Qo,g,$e[g])}Oo=je,so=ot,vn=ue,io=I}mt("setSize"),as=!1}Rn>0&&ro>0&&(p.cl\
+Cn(qo,0,at(Q.top),ue,I);for(let g=0;g<Xt.length;g++){let h=Xt[g];h!=null&&($\
+o[g]*=c,Ao[g]*=m,Cn(h,sn($o[g]),sn(Ao[g]),ue,I))}}if(Ae.show&&!ls&&Ae.left>=\
+0&&Ae.width>0){Ae.left*=c,Ae.width*=c,Ae.top*=m,Ae.height*=m;for(let g in Qi\
+)Ve(Qo,g,Ae[g])}Lo=je,so=ot,vn=ue,io=I}mt("setSize"),as=!1}Tn>0&&ro>0&&(p.cl\
 earRect(0,0,d.width,d.height),mt("drawClear"),U.forEach(c=>c()),mt("draw")),\
-$e.show&&ls&&(ps($e),ls=!1),Pt&&ao&&(fo(null,!0,!1),ao=!1),ce.show&&ce.live&\
+Ae.show&&ls&&(ps(Ae),ls=!1),Pt&&ao&&(fo(null,!0,!1),ao=!1),ce.show&&ce.live&\
 &Zt&&(Hi(),Zt=!1),u||(u=!0,o.status=1,mt("ready")),Sr=!1,ms=!1}o.redraw=(c,m\
-)=>{Lo=m||!1,c!==!1?Qn(F,D.min,D.max):Fo()};function Fi(c,m){let g=N[c];if(g\
+)=>{Oo=m||!1,c!==!1?Qn(F,D.min,D.max):Fo()};function Fi(c,m){let g=N[c];if(g\
 .from==null){if(yt==0){let h=g.range(o,m.min,m.max,c);m.min=h[0],m.max=h[1]}\
 if(m.min>m.max){let h=m.min;m.min=m.max,m.max=h}if(yt>1&&m.min!=null&&m.max!\
 =null&&m.max-m.min<1e-16)return;c==F&&g.distr==2&&yt>0&&(m.min=gn(m.min,t[0]\
 ),m.max=gn(m.max,t[0]),m.min==m.max&&m.max++),K[c]=m,Pi=!0,Fo()}}o.setScale=\
-Fi;let Ii,qi,Io,qo,Ol,Ll,Ho,Jo,Dl,jl,Ae,qe,Jn=!1,bt=Q.drag,dt=bt.x,ft=bt.y;P\
+Fi;let Ii,qi,Io,qo,Ll,Ol,Ho,Jo,Dl,jl,$e,qe,Jn=!1,bt=Q.drag,dt=bt.x,ft=bt.y;P\
 t&&(Q.x&&(Ii=rn(Yp,x)),Q.y&&(qi=rn(Zp,x)),D.ori==0?(Io=Ii,qo=qi):(Io=qi,qo=I\
-i),Ae=Q.left,qe=Q.top);let $e=o.select=tt({show:!0,over:!0,left:0,width:0,to\
-p:0,height:0},e.select),Qo=$e.show?rn(Up,$e.over?x:b):null;function ps(c,m){\
-if($e.show){for(let g in c)$e[g]=c[g],g in Qi&&Ve(Qo,g,c[g]);m!==!1&&mt("set\
-Select")}}o.setSelect=ps;function Am(c){if(_[c].show)nt&&Ra(Qe[c],xo);else i\
+i),$e=Q.left,qe=Q.top);let Ae=o.select=tt({show:!0,over:!0,left:0,width:0,to\
+p:0,height:0},e.select),Qo=Ae.show?rn(Up,Ae.over?x:b):null;function ps(c,m){\
+if(Ae.show){for(let g in c)Ae[g]=c[g],g in Qi&&Ve(Qo,g,c[g]);m!==!1&&mt("set\
+Select")}}o.setSelect=ps;function $m(c){if(_[c].show)nt&&Ta(Qe[c],xo);else i\
 f(nt&&Bt(Qe[c],xo),Pt){let g=jo?Xt[0]:Xt[c];g!=null&&Cn(g,-10,-10,ue,I)}}fun\
 ction Qn(c,m,g){Fi(c,{min:m,max:g})}function _n(c,m,g,h){m.focus!=null&&Im(c\
-),m.show!=null&&_.forEach((v,w)=>{w>0&&(c==w||c==null)&&(v.show=m.show,Am(w)\
+),m.show!=null&&_.forEach((v,w)=>{w>0&&(c==w||c==null)&&(v.show=m.show,$m(w)\
 ,r==2?(Qn(v.facets[0].scale,null,null),Qn(v.facets[1].scale,null,null)):Qn(v\
 .scale,null,null),Fo())}),g!==!1&&mt("setSeries",c,m),h&&Nr("setSeries",o,c,\
-m)}o.setSeries=_n;function $m(c,m){tt(ne[c],m)}function Em(c,m){c.fill=me(c.\
+m)}o.setSeries=_n;function Am(c,m){tt(ne[c],m)}function Em(c,m){c.fill=me(c.\
 fill||null),c.dir=_e(c.dir,-1),m=m??ne.length,ne.splice(m,0,c)}function Vm(c\
-){c==null?ne.length=0:ne.splice(c,1)}o.addBand=Em,o.setBand=$m,o.delBand=Vm;\
+){c==null?ne.length=0:ne.splice(c,1)}o.addBand=Em,o.setBand=Am,o.delBand=Vm;\
 function Fm(c,m){_[c].alpha=m,Pt&&Xt[c]!=null&&(Xt[c].style.opacity=m),nt&&Q\
-e[c]&&(Qe[c].style.opacity=m)}let On,zn,co,zo={focus:!0};function Im(c){if(c\
+e[c]&&(Qe[c].style.opacity=m)}let Ln,zn,co,zo={focus:!0};function Im(c){if(c\
 !=co){let m=c==null,g=wn.alpha!=1;_.forEach((h,v)=>{if(r==1||v>0){let w=m||v\
 ==0||v==c;h._focus=m?null:w,g&&Fm(v,w?1:wn.alpha)}}),co=c,g&&Fo()}}nt&&Do&&C\
 t(Dc,Pe,c=>{Q._lock||(lo(c),co!=null&&_n(null,zo,!0,et.setSeries))});functio\
 n xn(c,m,g){let h=N[m];g&&(c=c/Se-(h.ori==1?ot:je));let v=ue;h.ori==1&&(v=I,\
-c=v-c),h.dir==-1&&(c=v-c);let w=h._min,P=h._max,R=c/v,L=w+(P-w)*R,A=h.distr;\
-return A==3?dr(10,L):A==4?gg(L,h.asinh):A==100?h.bwd(L):L}function qm(c,m){l\
+c=v-c),h.dir==-1&&(c=v-c);let w=h._min,P=h._max,T=c/v,O=w+(P-w)*T,$=h.distr;\
+return $==3?dr(10,O):$==4?gg(O,h.asinh):$==100?h.bwd(O):O}function qm(c,m){l\
 et g=xn(c,F,m);return gn(g,t[0],ut,ct)}o.valToIdx=c=>gn(c,t[0]),o.posToIdx=q\
 m,o.posToVal=xn,o.valToPos=(c,m,g)=>N[m].ori==0?i(c,N[m],g?jt:ue,g?Ft:0):a(c\
-,N[m],g?ln:I,g?Yt:0),o.setCursor=(c,m,g)=>{Ae=c.left,qe=c.top,fo(null,m,g)};\
-function Al(c,m){Ve(Qo,lr,$e.left=c),Ve(Qo,Wr,$e.width=m)}function $l(c,m){V\
-e(Qo,"top",$e.top=c),Ve(Qo,Br,$e.height=m)}let Cr=D.ori==0?Al:$l,Mr=D.ori==1\
-?Al:$l;function Hm(){if(nt&&ce.live)for(let c=r==2?1:0;c<_.length;c++){if(c=\
+,N[m],g?ln:I,g?Yt:0),o.setCursor=(c,m,g)=>{$e=c.left,qe=c.top,fo(null,m,g)};\
+function $l(c,m){Ve(Qo,lr,Ae.left=c),Ve(Qo,Wr,Ae.width=m)}function Al(c,m){V\
+e(Qo,"top",Ae.top=c),Ve(Qo,Br,Ae.height=m)}let Cr=D.ori==0?$l:Al,Mr=D.ori==1\
+?$l:Al;function Hm(){if(nt&&ce.live)for(let c=r==2?1:0;c<_.length;c++){if(c=\
 =0&&Ut)continue;let m=ce.values[c],g=0;for(let h in m)bn[c][g++].firstChild.\
 nodeValue=m[h]}}function Hi(c,m){if(c!=null&&(c.idxs?c.idxs.forEach((g,h)=>{\
-Te[h]=g}):vg(c.idx)||Te.fill(c.idx),ce.idx=Te[0]),nt&&ce.live){for(let g=0;g\
-<_.length;g++)(g>0||r==1&&!Ut)&&Jm(g,Te[g]);Hm()}Zt=!1,m!==!1&&mt("setLegend\
+Re[h]=g}):vg(c.idx)||Re.fill(c.idx),ce.idx=Re[0]),nt&&ce.live){for(let g=0;g\
+<_.length;g++)(g>0||r==1&&!Ut)&&Jm(g,Re[g]);Hm()}Zt=!1,m!==!1&&mt("setLegend\
 ")}o.setLegend=Hi;function Jm(c,m){let g=_[c],h=c==0&&X==2?un:t[c],v;Ut?v=g.\
 values(o,c,m)??qn:(v=g.value(o,m==null?null:h[m],c,m),v=v==null?qn:{_:v}),ce\
-.values[c]=v}function fo(c,m,g){Dl=Ae,jl=qe,[Ae,qe]=Q.move(o,Ae,qe),Q.left=A\
-e,Q.top=qe,Pt&&(Io&&Cn(Io,at(Ae),0,ue,I),qo&&Cn(qo,0,at(qe),ue,I));let h,v=u\
-t>ct;On=Le,zn=null;let w=D.ori==0?ue:I,P=D.ori==1?ue:I;if(Ae<0||yt==0||v){h=\
-Q.idx=null;for(let R=0;R<_.length;R++){let L=Xt[R];L!=null&&Cn(L,-10,-10,ue,\
-I)}Do&&_n(null,zo,!0,c==null&&et.setSeries),ce.live&&(Te.fill(h),Zt=!0)}else\
-{let R,L,A;r==1&&(R=D.ori==0?Ae:qe,L=xn(R,F),h=Q.idx=gn(L,t[0],ut,ct),A=E(t[\
+.values[c]=v}function fo(c,m,g){Dl=$e,jl=qe,[$e,qe]=Q.move(o,$e,qe),Q.left=$\
+e,Q.top=qe,Pt&&(Io&&Cn(Io,at($e),0,ue,I),qo&&Cn(qo,0,at(qe),ue,I));let h,v=u\
+t>ct;Ln=Oe,zn=null;let w=D.ori==0?ue:I,P=D.ori==1?ue:I;if($e<0||yt==0||v){h=\
+Q.idx=null;for(let T=0;T<_.length;T++){let O=Xt[T];O!=null&&Cn(O,-10,-10,ue,\
+I)}Do&&_n(null,zo,!0,c==null&&et.setSeries),ce.live&&(Re.fill(h),Zt=!0)}else\
+{let T,O,$;r==1&&(T=D.ori==0?$e:qe,O=xn(T,F),h=Q.idx=gn(O,t[0],ut,ct),$=E(t[\
 0][h],D,w,0));let V=-10,q=-10,se=0,xe=0,ve=!0,de="",ee="";for(let z=r==2?1:0\
-;z<_.length;z++){let Ee=_[z],Be=Te[z],pt=Be==null?null:r==1?t[z][Be]:t[z][1]\
-[Be],Ne=Q.dataIdx(o,z,h,L),Ge=Ne==null?null:r==1?t[z][Ne]:t[z][1][Ne];if(Zt=\
-Zt||Ge!=pt||Ne!=Be,Te[z]=Ne,z>0&&Ee.show){let It=Ne==null?-10:Ne==h?A:E(r==1\
+;z<_.length;z++){let Ee=_[z],Be=Re[z],pt=Be==null?null:r==1?t[z][Be]:t[z][1]\
+[Be],Ne=Q.dataIdx(o,z,h,O),Ge=Ne==null?null:r==1?t[z][Ne]:t[z][1][Ne];if(Zt=\
+Zt||Ge!=pt||Ne!=Be,Re[z]=Ne,z>0&&Ee.show){let It=Ne==null?-10:Ne==h?$:E(r==1\
 ?t[0][Ne]:t[z][0][Ne],D,w,0),Mt=Ge==null?-10:oe(Ge,r==1?N[Ee.scale]:N[Ee.fac\
-ets[1].scale],P,0);if(Do&&Ge!=null){let en=D.ori==1?Ae:qe,cn=lt(wn.dist(o,z,\
-Ne,Mt,en));if(cn<On){let kn=wn.bias;if(kn!=0){let qt=xn(en,Ee.scale),tn=Ge>=\
+ets[1].scale],P,0);if(Do&&Ge!=null){let en=D.ori==1?$e:qe,cn=lt(wn.dist(o,z,\
+Ne,Mt,en));if(cn<Ln){let kn=wn.bias;if(kn!=0){let qt=xn(en,Ee.scale),tn=Ge>=\
 0?1:-1,dn=qt>=0?1:-1;dn==tn&&(dn==1?kn==1?Ge>=qt:Ge<=qt:kn==1?Ge<=qt:Ge>=qt)\
-&&(On=cn,zn=z)}else On=cn,zn=z}}if(Zt||jo){let en,cn;D.ori==0?(en=It,cn=Mt):\
-(en=Mt,cn=It);let kn,qt,tn,dn,Sn,Tt,Ht=!0,mo=kt.bbox;if(mo!=null){Ht=!1;let \
+&&(Ln=cn,zn=z)}else Ln=cn,zn=z}}if(Zt||jo){let en,cn;D.ori==0?(en=It,cn=Mt):\
+(en=Mt,cn=It);let kn,qt,tn,dn,Sn,Rt,Ht=!0,mo=kt.bbox;if(mo!=null){Ht=!1;let \
 Nt=mo(o,z);tn=Nt.left,dn=Nt.top,kn=Nt.width,qt=Nt.height}else tn=en,dn=cn,kn\
-=qt=kt.size(o,z);if(Tt=kt.fill(o,z),Sn=kt.stroke(o,z),jo)z==zn&&On<=wn.prox&\
-&(V=tn,q=dn,se=kn,xe=qt,ve=Ht,de=Tt,ee=Sn);else{let Nt=Xt[z];Nt!=null&&(Ao[z\
-]=tn,$o[z]=dn,Ic(Nt,kn,qt,Ht),Vc(Nt,Tt,Sn),Cn(Nt,sn(tn),sn(dn),ue,I))}}}}if(\
-jo){let z=wn.prox,Ee=co==null?On<=z:On>z||zn!=co;if(Zt||Ee){let Be=Xt[0];Be!\
-=null&&(Ao[0]=V,$o[0]=q,Ic(Be,se,xe,ve),Vc(Be,de,ee),Cn(Be,sn(V),sn(q),ue,I)\
-)}}}if($e.show&&Jn)if(c!=null){let[R,L]=et.scales,[A,V]=et.match,[q,se]=c.cu\
+=qt=kt.size(o,z);if(Rt=kt.fill(o,z),Sn=kt.stroke(o,z),jo)z==zn&&Ln<=wn.prox&\
+&(V=tn,q=dn,se=kn,xe=qt,ve=Ht,de=Rt,ee=Sn);else{let Nt=Xt[z];Nt!=null&&($o[z\
+]=tn,Ao[z]=dn,Ic(Nt,kn,qt,Ht),Vc(Nt,Rt,Sn),Cn(Nt,sn(tn),sn(dn),ue,I))}}}}if(\
+jo){let z=wn.prox,Ee=co==null?Ln<=z:Ln>z||zn!=co;if(Zt||Ee){let Be=Xt[0];Be!\
+=null&&($o[0]=V,Ao[0]=q,Ic(Be,se,xe,ve),Vc(Be,de,ee),Cn(Be,sn(V),sn(q),ue,I)\
+)}}}if(Ae.show&&Jn)if(c!=null){let[T,O]=et.scales,[$,V]=et.match,[q,se]=c.cu\
 rsor.sync.scales,xe=c.cursor.drag;if(dt=xe._x,ft=xe._y,dt||ft){let{left:ve,t\
 op:de,width:ee,height:z}=c.select,Ee=c.scales[q].ori,Be=c.posToVal,pt,Ne,Ge,\
-It,Mt,en=R!=null&&A(R,q),cn=L!=null&&V(L,se);en&&dt?(Ee==0?(pt=ve,Ne=ee):(pt\
-=de,Ne=z),Ge=N[R],It=E(Be(pt,q),Ge,w,0),Mt=E(Be(pt+Ne,q),Ge,w,0),Cr(hn(It,Mt\
-),lt(Mt-It))):Cr(0,w),cn&&ft?(Ee==1?(pt=ve,Ne=ee):(pt=de,Ne=z),Ge=N[L],It=oe\
+It,Mt,en=T!=null&&$(T,q),cn=O!=null&&V(O,se);en&&dt?(Ee==0?(pt=ve,Ne=ee):(pt\
+=de,Ne=z),Ge=N[T],It=E(Be(pt,q),Ge,w,0),Mt=E(Be(pt+Ne,q),Ge,w,0),Cr(hn(It,Mt\
+),lt(Mt-It))):Cr(0,w),cn&&ft?(Ee==1?(pt=ve,Ne=ee):(pt=de,Ne=z),Ge=N[O],It=oe\
 (Be(pt,se),Ge,P,0),Mt=oe(Be(pt+Ne,se),Ge,P,0),Mr(hn(It,Mt),lt(Mt-It))):Mr(0,\
-P)}else zi()}else{let R=lt(Dl-Ol),L=lt(jl-Ll);if(D.ori==1){let se=R;R=L,L=se\
-}dt=bt.x&&R>=bt.dist,ft=bt.y&&L>=bt.dist;let A=bt.uni;A!=null?dt&&ft&&(dt=R>\
-=A,ft=L>=A,!dt&&!ft&&(L>R?ft=!0:dt=!0)):bt.x&&bt.y&&(dt||ft)&&(dt=ft=!0);let\
- V,q;dt&&(D.ori==0?(V=Ho,q=Ae):(V=Jo,q=qe),Cr(hn(V,q),lt(q-V)),ft||Mr(0,P)),\
-ft&&(D.ori==1?(V=Ho,q=Ae):(V=Jo,q=qe),Mr(hn(V,q),lt(q-V)),dt||Cr(0,w)),!dt&&\
+P)}else zi()}else{let T=lt(Dl-Ll),O=lt(jl-Ol);if(D.ori==1){let se=T;T=O,O=se\
+}dt=bt.x&&T>=bt.dist,ft=bt.y&&O>=bt.dist;let $=bt.uni;$!=null?dt&&ft&&(dt=T>\
+=$,ft=O>=$,!dt&&!ft&&(O>T?ft=!0:dt=!0)):bt.x&&bt.y&&(dt||ft)&&(dt=ft=!0);let\
+ V,q;dt&&(D.ori==0?(V=Ho,q=$e):(V=Jo,q=qe),Cr(hn(V,q),lt(q-V)),ft||Mr(0,P)),\
+ft&&(D.ori==1?(V=Ho,q=$e):(V=Jo,q=qe),Mr(hn(V,q),lt(q-V)),dt||Cr(0,w)),!dt&&\
 !ft&&(Cr(0,0),Mr(0,0))}if(bt._x=dt,bt._y=ft,c==null){if(g){if(Bl!=null){let[\
-R,L]=et.scales;et.values[0]=R!=null?xn(D.ori==0?Ae:qe,R):null,et.values[1]=L\
-!=null?xn(D.ori==1?Ae:qe,L):null}Nr(xa,o,Ae,qe,ue,I,h)}if(Do){let R=g&&et.se\
-tSeries,L=wn.prox;co==null?On<=L&&_n(zn,zo,!0,R):On>L?_n(null,zo,!0,R):zn!=c\
-o&&_n(zn,zo,!0,R)}}Zt&&(ce.idx=h,Hi()),m!==!1&&mt("setCursor")}let Wn=null;O\
-bject.defineProperty(o,"rect",{get(){return Wn==null&&Tr(!1),Wn}});function \
-Tr(c=!1){c?Wn=null:(Wn=x.getBoundingClientRect(),mt("syncRect",Wn))}function\
+T,O]=et.scales;et.values[0]=T!=null?xn(D.ori==0?$e:qe,T):null,et.values[1]=O\
+!=null?xn(D.ori==1?$e:qe,O):null}Nr(xa,o,$e,qe,ue,I,h)}if(Do){let T=g&&et.se\
+tSeries,O=wn.prox;co==null?Ln<=O&&_n(zn,zo,!0,T):Ln>O?_n(null,zo,!0,T):zn!=c\
+o&&_n(zn,zo,!0,T)}}Zt&&(ce.idx=h,Hi()),m!==!1&&mt("setCursor")}let Wn=null;O\
+bject.defineProperty(o,"rect",{get(){return Wn==null&&Rr(!1),Wn}});function \
+Rr(c=!1){c?Wn=null:(Wn=x.getBoundingClientRect(),mt("syncRect",Wn))}function\
  El(c,m,g,h,v,w,P){Q._lock||Jn&&c!=null&&c.movementX==0&&c.movementY==0||(Ji\
 (c,m,g,h,v,w,P,!1,c!=null),c!=null?fo(null,!0,!0):fo(m,!0,!1))}function Ji(c\
-,m,g,h,v,w,P,R,L){if(Wn==null&&Tr(!1),lo(c),c!=null)g=c.clientX-Wn.left,h=c.\
-clientY-Wn.top;else{if(g<0||h<0){Ae=-10,qe=-10;return}let[A,V]=et.scales,q=m\
+,m,g,h,v,w,P,T,O){if(Wn==null&&Rr(!1),lo(c),c!=null)g=c.clientX-Wn.left,h=c.\
+clientY-Wn.top;else{if(g<0||h<0){$e=-10,qe=-10;return}let[$,V]=et.scales,q=m\
 .cursor.sync,[se,xe]=q.values,[ve,de]=q.scales,[ee,z]=et.match,Ee=m.axes[0].\
 side%2==1,Be=D.ori==0?ue:I,pt=D.ori==1?ue:I,Ne=Ee?w:v,Ge=Ee?v:w,It=Ee?h:g,Mt\
-=Ee?g:h;if(ve!=null?g=ee(A,ve)?l(se,N[A],Be,0):-10:g=Be*(It/Ne),de!=null?h=z\
-(V,de)?l(xe,N[V],pt,0):-10:h=pt*(Mt/Ge),D.ori==1){let en=g;g=h,h=en}}L&&(m==\
+=Ee?g:h;if(ve!=null?g=ee($,ve)?l(se,N[$],Be,0):-10:g=Be*(It/Ne),de!=null?h=z\
+(V,de)?l(xe,N[V],pt,0):-10:h=pt*(Mt/Ge),D.ori==1){let en=g;g=h,h=en}}O&&(m==\
 null||m.cursor.event.type==xa)&&((g<=1||g>=ue-1)&&(g=wo(g,ue)),(h<=1||h>=I-1\
-)&&(h=wo(h,I))),R?(Ol=g,Ll=h,[Ho,Jo]=Q.move(o,g,h)):(Ae=g,qe=h)}let Qi={widt\
+)&&(h=wo(h,I))),T?(Ll=g,Ol=h,[Ho,Jo]=Q.move(o,g,h)):($e=g,qe=h)}let Qi={widt\
 h:0,height:0,left:0,top:0};function zi(){ps(Qi,!1)}let Vl,Fl,Il,ql;function \
 Hl(c,m,g,h,v,w,P){Jn=!0,dt=ft=bt._x=bt._y=!1,Ji(c,m,g,h,v,w,P,!0,!1),c!=null\
-&&(Ct(ka,Ta,Jl,!1),Nr(Oc,o,Ho,Jo,ue,I,null));let{left:R,top:L,width:A,height\
-:V}=$e;Vl=R,Fl=L,Il=A,ql=V}function Jl(c,m,g,h,v,w,P){Jn=bt._x=bt._y=!1,Ji(c\
-,m,g,h,v,w,P,!1,!0);let{left:R,top:L,width:A,height:V}=$e,q=A>0||V>0,se=Vl!=\
-R||Fl!=L||Il!=A||ql!=V;if(q&&se&&ps($e),bt.setScale&&q&&se){let xe=R,ve=A,de\
-=L,ee=V;if(D.ori==1&&(xe=L,ve=V,de=R,ee=A),dt&&Qn(F,xn(xe,F),xn(xe+ve,F)),ft\
-)for(let z in N){let Ee=N[z];z!=F&&Ee.from==null&&Ee.min!=Le&&Qn(z,xn(de+ee,\
+&&(Ct(ka,Ra,Jl,!1),Nr(Lc,o,Ho,Jo,ue,I,null));let{left:T,top:O,width:$,height\
+:V}=Ae;Vl=T,Fl=O,Il=$,ql=V}function Jl(c,m,g,h,v,w,P){Jn=bt._x=bt._y=!1,Ji(c\
+,m,g,h,v,w,P,!1,!0);let{left:T,top:O,width:$,height:V}=Ae,q=$>0||V>0,se=Vl!=\
+T||Fl!=O||Il!=$||ql!=V;if(q&&se&&ps(Ae),bt.setScale&&q&&se){let xe=T,ve=$,de\
+=O,ee=V;if(D.ori==1&&(xe=O,ve=V,de=T,ee=$),dt&&Qn(F,xn(xe,F),xn(xe+ve,F)),ft\
+)for(let z in N){let Ee=N[z];z!=F&&Ee.from==null&&Ee.min!=Oe&&Qn(z,xn(de+ee,\
 z),xn(de,z))}zi()}else Q.lock&&(Q._lock=!Q._lock,fo(m,!0,c!=null));c!=null&&\
-(Ro(ka,Ta),Nr(ka,o,Ae,qe,ue,I,null))}function Qm(c,m,g,h,v,w,P){if(Q._lock)r\
-eturn;lo(c);let R=Jn;if(Jn){let L=!0,A=!0,V=10,q,se;D.ori==0?(q=dt,se=ft):(q\
-=ft,se=dt),q&&se&&(L=Ae<=V||Ae>=ue-V,A=qe<=V||qe>=I-V),q&&L&&(Ae=Ae<Ho?0:ue)\
-,se&&A&&(qe=qe<Jo?0:I),fo(null,!0,!0),Jn=!1}Ae=-10,qe=-10,Te.fill(null),fo(n\
-ull,!0,!0),R&&(Jn=R)}function Ql(c,m,g,h,v,w,P){Q._lock||(lo(c),Mi(),zi(),c!\
-=null&&Nr(jc,o,Ae,qe,ue,I,null))}function zl(){j.forEach(Ah),Ci(o.width,o.he\
+(To(ka,Ra),Nr(ka,o,$e,qe,ue,I,null))}function Qm(c,m,g,h,v,w,P){if(Q._lock)r\
+eturn;lo(c);let T=Jn;if(Jn){let O=!0,$=!0,V=10,q,se;D.ori==0?(q=dt,se=ft):(q\
+=ft,se=dt),q&&se&&(O=$e<=V||$e>=ue-V,$=qe<=V||qe>=I-V),q&&O&&($e=$e<Ho?0:ue)\
+,se&&$&&(qe=qe<Jo?0:I),fo(null,!0,!0),Jn=!1}$e=-10,qe=-10,Re.fill(null),fo(n\
+ull,!0,!0),T&&(Jn=T)}function Ql(c,m,g,h,v,w,P){Q._lock||(lo(c),Mi(),zi(),c!\
+=null&&Nr(jc,o,$e,qe,ue,I,null))}function zl(){j.forEach($h),Ci(o.width,o.he\
 ight,!0)}ko(Qs,cr,zl);let Wo={};Wo.mousedown=Hl,Wo.mousemove=El,Wo.mouseup=J\
 l,Wo.dblclick=Ql,Wo.setSeries=(c,m,g,h)=>{let v=et.match[2];g=v(o,m,g),g!=-1\
-&&_n(g,h,!0,!1)},Pt&&(Ct(Oc,x,Hl),Ct(xa,x,El),Ct(Lc,x,c=>{lo(c),Tr(!1)}),Ct(\
-Dc,x,Qm),Ct(jc,x,Ql),$a.add(o),o.syncRect=Tr);let gs=o.hooks=e.hooks||{};fun\
+&&_n(g,h,!0,!1)},Pt&&(Ct(Lc,x,Hl),Ct(xa,x,El),Ct(Oc,x,c=>{lo(c),Rr(!1)}),Ct(\
+Dc,x,Qm),Ct(jc,x,Ql),Aa.add(o),o.syncRect=Rr);let gs=o.hooks=e.hooks||{};fun\
 ction mt(c,m,g){Vi?Pr.push([c,m,g]):c in gs&&gs[c].forEach(h=>{h.call(null,o\
 ,m,g)})}(e.plugins||[]).forEach(c=>{for(let m in c.hooks)gs[m]=(gs[m]||[]).c\
 oncat(c.hooks[m])});let Wl=(c,m,g)=>g,et=tt({key:null,setSeries:!1,filters:{\
@@ -1626,27 +1626,27 @@ pub:zc,sub:zc},scales:[F,_[1]?_[1].scale:null],match:[Wc,Wc,Wl],values:[null\
 ,null]},Q.sync);et.match.length==2&&et.match.push(Wl),Q.sync=et;let Bl=et.ke\
 y,Wi=Hd(Bl);function Nr(c,m,g,h,v,w,P){et.filters.pub(c,m,g,h,v,w,P)&&Wi.pub\
 (c,m,g,h,v,w,P)}Wi.sub(o);function zm(c,m,g,h,v,w,P){et.filters.sub(c,m,g,h,\
-v,w,P)&&Wo[c](null,m,g,h,v,w,P)}o.pub=zm;function Wm(){Wi.unsub(o),$a.delete\
-(o),oo.clear(),Oa(Qs,cr,zl),f.remove(),Pe?.remove(),mt("destroy")}o.destroy=\
-Wm;function Bi(){mt("init",e,t),kl(t||e.data,!1),K[F]?Fi(F,K[F]):Mi(),ls=$e.\
-show&&($e.width>0||$e.height>0),ao=Zt=!0,Ci(e.width,e.height)}return _.forEa\
+v,w,P)&&Wo[c](null,m,g,h,v,w,P)}o.pub=zm;function Wm(){Wi.unsub(o),Aa.delete\
+(o),oo.clear(),La(Qs,cr,zl),f.remove(),Pe?.remove(),mt("destroy")}o.destroy=\
+Wm;function Bi(){mt("init",e,t),kl(t||e.data,!1),K[F]?Fi(F,K[F]):Mi(),ls=Ae.\
+show&&(Ae.width>0||Ae.height>0),ao=Zt=!0,Ci(e.width,e.height)}return _.forEa\
 ch(_l),j.forEach(Sm),n?n instanceof HTMLElement?(n.appendChild(f),Bi()):n(o,\
 Bi):Bi(),o}xt.assign=tt;xt.fmtNum=Ja;xt.rangeNum=zs;xt.rangeLog=Gs;xt.rangeA\
 sinh=qa;xt.orient=Po;xt.pxRatio=Se;xt.join=Cg;xt.fmtDate=za,xt.tzDate=Eg;xt.\
 sync=Hd;{xt.addGap=vh,xt.clipGaps=Ys;let e=xt.paths={points:Gd};e.linear=Ud,\
-e.stepped=xh,e.bars=kh,e.spline=Ph}var tf=150,$h=3e4,ef=matchMedia("(prefers\
+e.stepped=xh,e.bars=kh,e.spline=Ph}var tf=150,Ah=3e4,ef=matchMedia("(prefers\
 -color-scheme: dark)");function yn(e){let{title:t,lines:n,points:o=[],format\
 :r,period:i="the last five minutes"}=e,a=ze(null),l=ze(void 0),[u,f]=re(void\
- 0);Ze(()=>{if(a.current===null)return;let T=l.current=new xt(Vh(e,f),[[]],a\
-.current),C=new ResizeObserver(([_])=>{T.setSize({width:_?.contentRect.width\
-??0,height:tf})});C.observe(a.current);let O=()=>T.redraw();return ef.addEve\
-ntListener("change",O),()=>{ef.removeEventListener("change",O),C.disconnect(\
-),T.destroy()}},[]),Ze(()=>{let T=n.map((C,O)=>o.map(_=>_.values[O]??null));\
-l.current?.setData([o.map(({atMs:C})=>C),...T])},[o]);let d=o[u??o.length-1]\
-,p=(u===void 0?e.total:void 0)??d?.values,y=n.map(([T,C],O)=>s("span",{class\
-:\`key \${C}\`,children:[T," ",s("b",{children:ge(p?.[O],r)})]})),b=u!==void\
- 0&&d&&s("span",{class:"note",children:jn(d.atMs)}),x=o.every(({values:T})=>\
-T.every(C=>C===null));return s(te,{title:t,tools:[b,...y],children:[s("div",\
+ 0);Ze(()=>{if(a.current===null)return;let R=l.current=new xt(Vh(e,f),[[]],a\
+.current),C=new ResizeObserver(([_])=>{R.setSize({width:_?.contentRect.width\
+??0,height:tf})});C.observe(a.current);let L=()=>R.redraw();return ef.addEve\
+ntListener("change",L),()=>{ef.removeEventListener("change",L),C.disconnect(\
+),R.destroy()}},[]),Ze(()=>{let R=n.map((C,L)=>o.map(_=>_.values[L]??null));\
+l.current?.setData([o.map(({atMs:C})=>C),...R])},[o]);let d=o[u??o.length-1]\
+,p=(u===void 0?e.total:void 0)??d?.values,y=n.map(([R,C],L)=>s("span",{class\
+:\`key \${C}\`,children:[R," ",s("b",{children:ge(p?.[L],r)})]})),b=u!==void\
+ 0&&d&&s("span",{class:"note",children:jn(d.atMs)}),x=o.every(({values:R})=>\
+R.every(C=>C===null));return s(te,{title:t,tools:[b,...y],children:[s("div",\
 {class:"plot",role:"img","aria-label":\`\${t} in \${i}\`,children:[s("div",{\
 ref:a}),x&&s("p",{class:"note",children:"Nothing measured yet"})]}),e.childr\
 en&&s("p",{class:"note below",children:e.children}),s(Eh,{...e})]})}function\
@@ -1662,7 +1662,7 @@ l).slice(0,n?5:8),a={stroke:()=>r("muted"),font:\`11px \${r("sans")}\`,ticks\
 :{show:!1}};return{width:300,height:tf,ms:1,padding:[10,28,0,0],legend:{show\
 :!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:l})=>o(l.idx?\
 ?void 0)]},scales:{x:{range:({data:[l]})=>{let u=l[l.length-1]??0;return[Mat\
-h.min(l[0]??0,u-$h),u]}},y:{range:(l,u,f)=>[0,Vu(Math.max(2,f))]}},axes:[{..\
+h.min(l[0]??0,u-Ah),u]}},y:{range:(l,u,f)=>[0,Vu(Math.max(2,f))]}},axes:[{..\
 .a,size:26,space:n?50:90,grid:{show:!1},values:(l,u)=>u.map(i)},{...a,size:6\
 2,grid:{stroke:()=>r("line"),width:1},splits:(l,u,f,d)=>[0,d/2,d],values:(l,\
 u)=>u.map(t)}],series:[{},...e.map(([,l])=>({stroke:()=>r(l),width:2,points:\
@@ -1701,23 +1701,23 @@ i(d,f)]}})}function Ih(e){return Array.from(Zr(e,({name:n})=>n).values(),n=>\
 ({...n[0],lag:ae(n,({lag:o})=>o),deleted:ae(n,({deleted:o=0})=>o)})).sort((n\
 ,o)=>o.deleted-n.deleted||o.lag-n.lag)[0]}function Zr(e,t){let n=new Map;for\
 (let o of e){let r=t(o),i=n.get(r);i===void 0?n.set(r,[o]):i.push(o)}return \
-n}var ri={retentionBytes:{kind:"sizeLimit",since:2,format:Ot.logs},retention\
-Ms:{kind:"ageLimit",since:2,format:Ot.logs},keys:{kind:"switch",since:2,form\
-at:Ot.logs},compact:{kind:"switch",since:4,format:Ot.holes},compactAfterMs:{\
-kind:"duration",since:4,format:Ot.holes},tombstoneMs:{kind:"duration",since:\
-4,format:Ot.holes},localBytes:{kind:"sizeLimit",since:4,format:Ot.bucket},lo\
-calMs:{kind:"ageLimit",since:4,format:Ot.bucket}},si=Object.keys(ri),lf=si.f\
-ilter(e=>ri[e].kind==="switch"),uf=si.filter(e=>ri[e].kind!=="switch"),Rw=si\
-.filter(e=>ri[e].format>Ot.logs);function cf(e,t=si){let n=t.filter(o=>e[o]!\
+n}var ri={retentionBytes:{kind:"sizeLimit",since:2,format:Lt.logs},retention\
+Ms:{kind:"ageLimit",since:2,format:Lt.logs},keys:{kind:"switch",since:2,form\
+at:Lt.logs},compact:{kind:"switch",since:4,format:Lt.holes},compactAfterMs:{\
+kind:"duration",since:4,format:Lt.holes},tombstoneMs:{kind:"duration",since:\
+4,format:Lt.holes},localBytes:{kind:"sizeLimit",since:4,format:Lt.bucket},lo\
+calMs:{kind:"ageLimit",since:4,format:Lt.bucket}},si=Object.keys(ri),lf=si.f\
+ilter(e=>ri[e].kind==="switch"),uf=si.filter(e=>ri[e].kind!=="switch"),Tw=si\
+.filter(e=>ri[e].format>Lt.logs);function cf(e,t=si){let n=t.filter(o=>e[o]!\
 ==void 0);return Object.fromEntries(n.map(o=>[o,e[o]]))}function vr(e){retur\
-n J(e,async(t,n)=>{let o=await t.json($(["logs",e])),i=(await t.list(["logs"\
+n J(e,async(t,n)=>{let o=await t.json(A(["logs",e])),i=(await t.list(["logs"\
 ],{prefix:\`\${e}~\`})).filter(({name:a})=>rt(a)===e);return i.sort((a,l)=>s\
-t(a.name)-st(l.name)),er([o,...i],n)})}function el(e,...t){return $(["groups\
+t(a.name)-st(l.name)),er([o,...i],n)})}function el(e,...t){return A(["groups\
 ","-",...t],{name:e})}function tl(e){let{compactAfterMs:t,tombstoneMs:n}={..\
 .Ko,...e};return[["Compaction",e.compact===!0?"on":"off"],["Compact after",t\
 ===0?"no delay":mn(t)],["Tombstone retention",mn(n)]]}function df({log:e,par\
 titions:t,refusal:n}){let[o,r]=re({count:0}),i=async()=>{let f=[];for(let p \
-of t){let y=await it(...ff(p,{waitMs:0}));f.push({...Re(await y.text()),log:\
+of t){let y=await it(...ff(p,{waitMs:0}));f.push({...Te(await y.text()),log:\
 p})}return r({count:o.count+1,passes:f}),\`Started to compact \${t.length===\
 1?"":\`all \${k(t.length)} partitions of \`}\${e.name}.\`},a=e.compact===!0,\
 l=s(we,{change:i,refusal:n??(a?void 0:"Turn compaction on first."),children:\
@@ -1730,10 +1730,10 @@ the settings"})]}),s(Ce,{as:"list",facts:u}),o.passes&&s(Hh,{first:o.passes}\
 ath.max(r,i),n=ae(e,r=>r.endOffset-t(r)),o=["Compacted up to",\`offset \${k(\
 ae(e,t))}\`];return[...e.length===1?[o]:[],["Not compacted yet",he(n,"record\
 ")]]}function ff({name:e,id:t},n){let o=JSON.stringify({...n,logId:t});retur\
-n[$(["logs",e,"compaction"]),{method:"POST",body:o}]}function Hh({first:e}){\
+n[A(["logs",e,"compaction"]),{method:"POST",body:o}]}function Hh({first:e}){\
 let[t,n]=re(!1),o=J("passes",async(u,f=e)=>{let d=[...f];for(let[p,{log:y,of\
-fset:b,isDone:x}]of f.entries()){if(x)continue;let T=await u.json(...ff(y,{o\
-ffset:b,waitMs:1e3}));if(d[p]={...T,log:y},!T.isDone)break}return d},{everyM\
+fset:b,isDone:x}]of f.entries()){if(x)continue;let R=await u.json(...ff(y,{o\
+ffset:b,waitMs:1e3}));if(d[p]={...R,log:y},!R.isDone)break}return d},{everyM\
 s:200,isPaused:t}),r=o.value??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=ae(r,(\
 {progress:u})=>u)/r.length,a=Xe(ae(r,({log:u})=>u.bytes)),l=Xe(ae(r,({bytes:\
 u})=>u));return s(M,{children:[s("p",{id:"pass",role:"status",children:t?\`T\
@@ -1741,7 +1741,7 @@ he pass has ended. The size went from \${a} to \${l}.\`:"Compacting\\u2026"}\
 ),!t&&s("progress",{"aria-label":"Compacted",value:i,max:1}),o.problem&&s(B,\
 {of:o,what:"the progress"})]})}var mf=Object.fromEntries(lf.map(e=>[e,!1])),\
 Jh=Object.fromEntries(uf.map(e=>[e,0]));function pf(){let e={fields:pa,value\
-s:mf},t=async o=>{let r=Vn(o,"name");return await Zo($(["logs",r]),Xn(o,e),\`\
+s:mf},t=async o=>{let r=Vn(o,"name");return await Zo(A(["logs",r]),Xn(o,e),\`\
 The log \${r}\`),Ke(H(["logs",r])),\`Created the log \${r}.\`},n=s(M,{childr\
 en:[s(ar,{title:"Name",name:"name"}),s(Yn,{...e})]});return s(we,{form:{titl\
 e:"Create a log",body:n,verb:"Create",submit:t},refusal:vt(void 0,"admin"),i\
@@ -1760,8 +1760,8 @@ on gf({log:e,partitions:t}){return t.length===1?null:s("p",{children:["These\
  settings apply to each of the ",k(t.length)," partitions of the topic"," ",\
 S(e.name),"."]})}function zh({log:e,partitions:t,refusal:n}){let{name:o,id:r\
 }=e,i={...mf,...Jh,...Ko,...cf(e)},a={fields:pa,values:i},l=async f=>{let d=\
-JSON.stringify(Xn(f,a));return d==="{}"?"Nothing was changed.":(await it($([\
-"logs",o,"cursors"],{logId:r})).catch(yo),await Ye($(["logs",o]),{method:"PU\
+JSON.stringify(Xn(f,a));return d==="{}"?"Nothing was changed.":(await it(A([\
+"logs",o,"cursors"],{logId:r})).catch(yo),await Ye(A(["logs",o]),{method:"PU\
 T",body:d}),\`Changed the settings of \${t.length===1?"":\`all \${k(t.length\
 )} partitions of \`}\${o}.\`)},u=s(M,{children:[s(gf,{log:e,partitions:t}),s\
 (Yn,{...a}),s("p",{class:"note",children:"A lower retention deletes the olde\
@@ -1771,9 +1771,9 @@ ord of each key. Records beyond the local retention stay only in the bucket,\
 {S(o)}\`,body:u,verb:"Save",submit:l},refusal:n,label:"Change the settings",\
 children:"Change"})}function Wh({log:{name:e,id:t},partitions:n,refusal:o}){\
 let r=n.length===1?"log":"topic",i=n.length===1?"":\`all \${k(n.length)} par\
-titions with \`,a=ae(n,f=>f.endOffset-f.startOffset),l=async()=>(await Ye($(\
+titions with \`,a=ae(n,f=>f.endOffset-f.startOffset),l=async()=>(await Ye(A(\
 ["logs",e],{id:t}),{method:"DELETE"}),Ke(H([]),"replace"),\`Deleted the \${r\
-} \${e}.\`),u=s("p",{children:["This deletes ",i,Ts(n),he(a,"record"),", and\
+} \${e}.\`),u=s("p",{children:["This deletes ",i,Rs(n),he(a,"record"),", and\
  the ",r,"'s cursors, queues and schedules. You can't undo it."]});return s(\
 we,{change:l,refusal:o??(t===0?"The default log can't be deleted.":void 0),q\
 uestion:{title:\`Delete the \${r} \${S(e)}?\`,body:u,verb:"Delete",name:e},i\
@@ -1784,12 +1784,12 @@ itMs:null,runMs:null};let i=r?.endedAtMs??(e===1?t:void 0);return{waitMs:i==\
 :e,headers:t},{offset:n,endedAtMs:o},r){return e>o&&t?.[ai]!==\`\${r}/\${n}\`\
 }var nl=2e4,Bh=2e3,Gh=12*2**20;async function bf(e,{queueId:t,fromMs:n,toMs:\
 o},r){let i=\`timestamp:\${new Date(n).toISOString()}\`,{messages:a,startOff\
-set:l,endOffset:u}=Re(await e({from:i,limit:1})),f=a[0]?.offset??u,d=Math.ma\
+set:l,endOffset:u}=Te(await e({from:i,limit:1})),f=a[0]?.offset??u,d=Math.ma\
 x(f,u-nl),p=r!==void 0&&r.next<=u?r:void 0,y=p?.held.filter(({offset:C})=>C>\
-=d)??[],b=Math.max(d,p?.next??0);for(let C=Gh;b<u&&C>0;){let O=await e({from\
-:b,limit:Math.min(Bh,u-b)}),_=Re(O);if(_.next<=b)break;y.push(..._.messages.\
-map(j=>Kh(j,t))),[b,C]=[_.next,C-O.length]}let x=y.at(-1)?.atMs??o,T=d>f||b<\
-u?"limit":d===l?"start":void 0;return{held:y,next:b,gap:T,fromMs:T===void 0?\
+=d)??[],b=Math.max(d,p?.next??0);for(let C=Gh;b<u&&C>0;){let L=await e({from\
+:b,limit:Math.min(Bh,u-b)}),_=Te(L);if(_.next<=b)break;y.push(..._.messages.\
+map(j=>Kh(j,t))),[b,C]=[_.next,C-L.length]}let x=y.at(-1)?.atMs??o,R=d>f||b<\
+u?"limit":d===l?"start":void 0;return{held:y,next:b,gap:R,fromMs:R===void 0?\
 n:y[0]?.atMs??o,toMs:b<u?x:Math.max(x,o)}}function Kh({offset:e,timestamp:t,\
 headers:n,message:o},r){let{error:i,worker:a,result:l,...u}=Object(o),f=n?.[\
 ai]===\`\${r}/\${u.offset}\`;return{offset:e,atMs:Date.parse(t),...f&&Number\
@@ -1808,7 +1808,7 @@ tion yf(e){return e.sort((t,n)=>t-n),[.5,.95].map(t=>e[Math.ceil(t*e.length)\
 ,Uh=[["Done","green"],["Failed","red"]],Yh=[["Median","blue"],["p95","amber"\
 ]];function _f({queue:e,log:t}){let n=Z.value.query.period==="day"?"day":"ho\
 ur",{spanMs:o,step:r}=ui[n],i=J(\`\${t} \${n}\`,async(d,p)=>{let y=async x=>\
-d.text($(["logs",t,"data"],{...x,consistency:"local"})),b=Ou();return bf(y,{\
+d.text(A(["logs",t,"data"],{...x,consistency:"local"})),b=Lu();return bf(y,{\
 queueId:e.id,fromMs:b-o,toMs:b},p)},{everyMs:5e3,everyMsMax:12e4}),a=i.value\
 ,l=Jt(()=>a&&vf(a,ui[n]),[a]),u=\`the last \${n}\`,f={period:u,lines:Yh,form\
 at:He};return a===void 0&&i.problem?s(B,{of:i,what:"the events"}):s("div",{i\
@@ -1828,8 +1828,8 @@ log ",S(t),". It shows those from"," ",jn(a.fromMs)," to ",jn(a.toMs),"."]})\
 ts-offer",class:"row",children:[s("span",{class:"note",children:"With events\
 , you see each job's attempts, and plots of the last hour and day."}),s(Zh,{\
 ...e})]})}async function xf({log:e,name:t,id:n},o){let r=JSON.stringify({id:\
-n,events:o});await Ye($(["logs",e,"queues",t]),{method:"PUT",body:r})}functi\
-on Zh({queue:e,refusal:t}){let n=async r=>{let i=Vn(r,"events"),a=$(["logs",\
+n,events:o});await Ye(A(["logs",e,"queues",t]),{method:"PUT",body:r})}functi\
+on Zh({queue:e,refusal:t}){let n=async r=>{let i=Vn(r,"events"),a=A(["logs",\
 i]);return await it(a).catch(async l=>ht(l).code==="unknown-log"?Zo(a,wf,\`T\
 he log \${i}\`):yo(l)),await xf(e,i),\`From now on, each attempt has an even\
 t in the log \${i}.\`},o=s(M,{children:[s("p",{children:"The end of each att\
@@ -1847,7 +1847,7 @@ eps the events that it has."}),verb:"Turn off"},refusal:t,children:"Turn off\
  events"})}var Xh=20,{events:z_,...Sf}={...nc,...da};function di(e){let t={f\
 ields:ga,values:Sf},n=async r=>{let[i,a]=[e.log?.name??Vn(r,"log"),Vn(r,"nam\
 e")],l=fe(r,"from"),u=l==="offset"?Number(fe(r,"offset")):l,f=["logs",i,"que\
-ues",a],d={...Xn(r,t),from:u,logId:e.log?.id};return await Zo($(f),d,\`The q\
+ues",a],d={...Xn(r,t),from:u,logId:e.log?.id};return await Zo(A(f),d,\`The q\
 ueue \${a}\`),Ke(H(f)),\`Created the queue \${a}.\`},o=s(M,{children:[s(ey,{\
 ...e}),s(ar,{title:"Name",name:"name"}),s(ty,{}),s(Yn,{...t})]});return s(we\
 ,{form:{title:"Create a queue",body:o,verb:"Create",submit:n},refusal:vt(e.l\
@@ -1880,12 +1880,12 @@ oncurrency limit",o===0?"no limit":k(o)],["Rate limit",r===0?"no limit":a],[\
 nction ny({queue:e,refusal:t}){let{log:n,name:o,id:r,workers:i,events:a,...l\
 }=e,u={fields:ga,values:{...Sf,...l}},f=async p=>{let y=Xn(p,u);if(Object.ke\
 ys(y).length===0)return"Nothing was changed.";let b=JSON.stringify({...y,id:\
-r});return await Ye($(["logs",n,"queues",o]),{method:"PUT",body:b}),\`Change\
+r});return await Ye(A(["logs",n,"queues",o]),{method:"PUT",body:b}),\`Change\
 d the settings of \${o}.\`},d=s(Yn,{...u});return s(we,{form:{title:\`Change\
  the settings of \${S(o)}\`,body:d,verb:"Save",submit:f},refusal:t,label:"Ch\
 ange the settings",children:"Change"})}function oy({queue:e,refusal:t}){let{\
 log:n,name:o,id:r,waiting:i,active:a,delayed:l,dead:u}=e,f=async()=>(await Y\
-e($(["logs",n,"queues",o],{id:r}),{method:"DELETE"}),Ke(H(["logs",n],{tab:"q\
+e(A(["logs",n,"queues",o],{id:r}),{method:"DELETE"}),Ke(H(["logs",n],{tab:"q\
 ueues"}),"replace"),\`Deleted the queue \${o}.\`),d=s("p",{children:["The qu\
 eue has ",he(i+a+l+u,"unfinished job"),". The records stay in the log ",S(n)\
 ,". A worker that starts later may create the queue again, and then gets job\
@@ -1910,19 +1910,19 @@ p(n.map(({name:a,partitions:l})=>[rt(a),l])),i=ti(t.value??[],a=>r.get(a)??1\
 s",columns:sy(new Set(i)),tools:o,rows:t.value,hasFailed:t.problem!==void 0,\
 idOf:({id:a})=>a,textOf:({log:a,name:l})=>\`\${a}/\${l}\`,order:"Status",emp\
 ty:"There are no queues. Create one, or start a worker."})]})}var Nf=({recor\
-ds:e})=>e,Tf=({slowest:e})=>e?.lag??-1,iy=[{title:"Name",cell:({name:e,parti\
+ds:e})=>e,Rf=({slowest:e})=>e?.lag??-1,iy=[{title:"Name",cell:({name:e,parti\
 tions:t})=>s(M,{children:[s("a",{href:H([t>1?"topics":"logs",e]),children:S(\
 e)}),t>1&&s("span",{class:"sub",children:he(t,"partition")})]}),rank:({name:\
 e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.le\
 ngth>0?s(on,{of:e}):"\\u2013",rank:e=>br(e.concerns)*1e15+(e.concerns.length\
->0?Tf(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>ge(e,Qt),rank\
+>0?Rf(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>ge(e,Qt),rank\
 :({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>Cs(e.records,e.has\
 Holes),rank:Nf},{title:"Size",kind:"number",cell:({bytes:e})=>Xe(e),rank:({b\
 ytes:e})=>e},{title:"Slowest consumer",kind:"long",cell:({slowest:e})=>e?s(a\
 y,{cursor:e}):"\\u2013"},{title:"Lag",kind:"number",cell:({slowest:e})=>ge(e\
-?.lag,k),rank:Tf}];function ay({cursor:e}){let{log:t,name:n,group:o}=e,r=o==\
+?.lag,k),rank:Rf}];function ay({cursor:e}){let{log:t,name:n,group:o}=e,r=o==\
 =void 0?H(["logs",t],{tab:"cursors"}):H(["groups",o]);return s("a",{href:r,c\
-hildren:S(o??n)})}function Rf({logs:e}){let t=J("cursors",async u=>u.list(["\
+hildren:S(o??n)})}function Tf({logs:e}){let t=J("cursors",async u=>u.list(["\
 cursors"]),{isPaused:e.value===void 0}),n=ts(),o=Jt(()=>e.value&&af(e.value.\
 logs,t.value,n.value),[e.value,t.value,n.value]),r=t.value&&o?.filter(({conc\
 erns:u})=>u.length>0).length,i=t.value&&ae(t.value,u=>u.lag),a=o?.some(u=>u.\
@@ -1937,7 +1937,7 @@ s:o,hasFailed:e.problem!==void 0,idOf:({id:u})=>u,textOf:({name:u,slowest:f}\
 )=>\`\${u} \${f?.group??f?.name??""}\`,order:"Status",empty:"There are no lo\
 gs that you may read."}),s(Pc,{})]})}function sl(e){let t=[["Records/s","blu\
 e"]];return s(yn,{title:e.title,lines:t,points:e.of?.points,format:Qt})}var \
-ly=1e3,uy=5e3;function Of(e){let{status:t}=e,n=Jr(t===void 0);if(t===void 0)\
+ly=1e3,uy=5e3;function Lf(e){let{status:t}=e,n=Jr(t===void 0);if(t===void 0)\
 return s(Je,{title:"Cluster"});let{tone:o,title:r,text:i}=js(t),a=t.readOnly\
 ||t.leader===null;return s(M,{children:[s(Je,{title:"Cluster",children:s("sp\
 an",{class:"note",children:["Id ",s("code",{children:t.clusterId??"none yet"\
@@ -1948,7 +1948,7 @@ me??"none")],["Writes",a?"refused":"accepted",a&&"bad"],["Term",k(t.term)],[\
 lt log's end",k(t.endOffset)]]}),s(dy,{status:t}),s("div",{class:"pair",chil\
 dren:[s(sl,{title:"Appends to all logs",of:e.logs.value}),s(my,{status:t})]}\
 ),s(Cc,{of:n}),s(Qr,{findings:n?.findings??[]})]})}var fi=({node:e},t)=>t===\
-e.id&&e.name===Yo.value;function Lf(e){let t=Bu(e.httpAddr,location);return \
+e.id&&e.name===Yo.value;function Of(e){let t=Bu(e.httpAddr,location);return \
 t===void 0?s(M,{children:S(e.name)}):s("a",{href:t,children:S(e.name)})}func\
 tion Df(e){return S(e).split(/(?=\\.[a-z])/i).map(t=>s(M,{children:[t,s("wbr\
 ",{})]}))}function il(e){return e!==null?s(M,{children:k(e)}):s("span",{clas\
@@ -1956,7 +1956,7 @@ s:"note",children:"unknown"})}var cy=[{title:"Role",cell:({role:e,voter:t,is\
 Standby:n})=>s(M,{children:[s("span",{class:\`chip \${e}\`,children:e}),s("s\
 pan",{class:"sub",children:t?"voter":n===!0?"standby":"no vote"})]})},{title\
 :"Health",kind:"tight",cell:({alive:e,lastContactMs:t,fitness:n="fit"})=>s(M\
-,{children:[s(Oe,{tone:e?"good":"bad",children:e?"reachable":"unreachable"})\
+,{children:[s(Le,{tone:e?"good":"bad",children:e?"reachable":"unreachable"})\
 ,n!=="fit"&&s("b",{class:"sub warn",children:["Not fit to lead:",s("br",{}),\
 S(n)]}),s("span",{class:"sub",children:t===null?"":t===0?"now":\`\${He(t)} a\
 go\`})]})},{title:"Lag in entries",kind:"number",cell:({lag:e})=>(e??0)<ly?i\
@@ -1968,12 +1968,12 @@ tact with a leader\`,l=r==="leader"?"As the leader sees them":a,u=fi(e,o?.id\
 )?"As this node, the leader, sees them":l;return s(te,{id:"members",title:"M\
 embers",tools:s("span",{class:"note",children:u}),children:s(We,{title:"Memb\
 ers",columns:[{title:"Member",cell:d=>{let p=Object.entries(d.tags??{}).map(\
-y=>y.join("="));return s(M,{children:[fi(e,d.id)?S(d.name):s(Lf,{...d}),fi(e\
+y=>y.join("="));return s(M,{children:[fi(e,d.id)?S(d.name):s(Of,{...d}),fi(e\
 ,d.id)&&s("span",{class:"note",children:" this node"}),[d.httpAddr,...p].map\
 (y=>s("code",{class:"sub",children:Df(y)}))]})}},...cy],rows:t.toSorted((d,p\
 )=>d.name.localeCompare(p.name,"en",{numeric:!0})),idOf:({id:d})=>d,empty:"T\
 his node doesn't belong to a cluster yet."})})}function fy(e,t){let n={atMs:\
-Ue.wallNow(),histogram:$u(e)},{samples:o=[],points:r}=t??{},i=o.filter(u=>u.\
+Ue.wallNow(),histogram:Au(e)},{samples:o=[],points:r}=t??{},i=o.filter(u=>u.\
 atMs>=n.atMs-uy),a=i[0]??o.at(-1),l=[.5,.99].map(u=>Eu(a?.histogram,n.histog\
 ram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],points:bo(r,{atMs:n.atMs,va\
 lues:l})}}function my({status:e}){let{leader:t}=e,n=fi(e,t?.id),{value:o,pro\
@@ -1981,10 +1981,10 @@ blem:r}=J("metrics",async(a,l)=>fy(await a.text("metrics"),l),{hasRates:!0,w\
 eight:4,isPaused:!n});return s(yn,{title:"Append latency",lines:[["p50","blu\
 e"],["p99","amber"]],points:o?.points,format:He,children:[n?r?.message??"App\
 ends that this node answered, estimated from a histogram.":"Only the leader \
-measures appends.",!n&&t&&s(M,{children:[" See ",s(Lf,{...t}),"."]})]})}var \
+measures appends.",!n&&t&&s(M,{children:[" See ",s(Of,{...t}),"."]})]})}var \
 jf=5,py={stable:"good",rebalancing:"warn",empty:"plain"};function al(e=""){r\
 eturn J(e,async t=>t.list(["groups"],{topic:e}))}function ll({state:e}){retu\
-rn s(Oe,{tone:py[e],children:e})}function Af({logs:e}){return s(M,{children:\
+rn s(Le,{tone:py[e],children:e})}function $f({logs:e}){return s(M,{children:\
 [s(Je,{title:"Consumer groups"}),s(ul,{groups:al(),logs:e})]})}function ul(e\
 ){let{groups:t}=e,n=oi(e.logs);return s(M,{children:[s(B,{of:t,what:"the gro\
 ups"}),s(_t,{title:"All consumer groups",columns:[{title:"Name",cell:({name:\
@@ -1999,7 +1999,7 @@ l:({topics:r})=>s(gy,{topics:r})}],rows:t.value,hasFailed:t.problem!==void 0\
  Kafka consumer joins it."})]})}function gy({topics:e}){let t=e.length-jf;re\
 turn s("span",{class:"row",children:[e.slice(0,jf).map(({topic:n})=>s("a",{h\
 ref:H(["topics",n]),children:S(n)})),t>0&&s("span",{class:"note",children:["\
-and ",k(t)," more"]}),e.length===0&&"\\u2013"]})}function $f(e){let t=el(e.n\
+and ",k(t)," more"]}),e.length===0&&"\\u2013"]})}function Af(e){let t=el(e.n\
 ame),n=J(t,async i=>i.json(t)),o=n.problem?.code==="unknown-cursor",r=o?void\
  0:n.value;return s(M,{children:[s(Je,{title:e.name,above:[["Consumer groups\
 ",H(["groups"])]],beside:r&&s(on,{of:es(r,oi(e.logs))})}),s(B,{of:o?{problem\
@@ -2041,7 +2041,7 @@ e}){return s(M,{children:[e.map(({topic:t,partitions:n})=>s("div",{children:\
 [S(t,249),": ",n.join(", ")]})),e.length===0&&"none"]})}function _y(e){let{g\
 roup:t,topic:n,refusal:o}=e,r=async l=>{let u=fe(l,"to"),f=u==="time"?Math.m\
 ax(0,new Date(fe(l,"time")).getTime()):u,d=JSON.stringify({topic:n,to:f}),p=\
-await Ye(el(t.name,"reset"),{method:"POST",body:d}),{partitions:y}=Re(await \
+await Ye(el(t.name,"reset"),{method:"POST",body:d}),{partitions:y}=Te(await \
 p.text()),b=k(ae(y,x=>x.lag));return\`Reset \${he(y.length,"partition")} of \
 \${n}. The lag is \${b} now.\`},i="The group has members. Stop them first.",\
 a=\`Reset the group \${S(t.name)}?\`;return s(we,{form:{title:a,body:s(xy,{t\
@@ -2068,30 +2068,30 @@ lit(\`
 \`).filter(r=>r.startsWith("caused by "));return[n.error??"",ns(n),...o??[]]\
 .some(r=>r.includes(t))}var Ff=10,ky={done:"good",retry:"warn",dead:"bad",fa\
 iled:"bad"};function If(e){let{log:t,offset:n}=e,o=["logs",t.name,"queues"],\
-r=$(o,{logId:t.id,limit:Ff}),i=J(\`\${r} \${n}\`,async l=>{let{queues:u,next\
-:f}=await l.json(r),d=u.map(async({name:p,id:y})=>{let b=await l.json($([...\
+r=A(o,{logId:t.id,limit:Ff}),i=J(\`\${r} \${n}\`,async l=>{let{queues:u,next\
+:f}=await l.json(r),d=u.map(async({name:p,id:y})=>{let b=await l.json(A([...\
 o,p,"jobs",\`\${n}\`],{id:y}));return{name:p,job:b}});return{jobs:await Prom\
 ise.all(d),hasMore:f!==null}}),a=(i.value?.jobs??[]).map(({name:l,job:u})=>[\
 S(l),s(Sy,{job:u,link:H([...o,l,"jobs",\`\${n}\`])})]);return s(M,{children:\
 [s(B,{of:i,what:"its jobs"}),a.length>0&&s("div",{class:"card-body",id:"reco\
 rd-jobs",children:[s("h3",{children:"Jobs, by queue"}),s(Ce,{as:"list",facts\
 :a}),i.value?.hasMore&&s("p",{class:"note",children:["These are the first ",\
-Ff," queues."]})]})]})}function mi({word:e}){return s(Oe,{tone:ky[e]??"plain\
+Ff," queues."]})]})]})}function mi({word:e}){return s(Le,{tone:ky[e]??"plain\
 ",children:S(e,20)})}function Sy({job:e,link:t}){let{state:n,outcome:o="unkn\
 own",attempt:r,atMs:i=0,worker:a,error:l}=e,u=o==="unknown"?n:o,f=[u==="fini\
-shed"&&"outcome unknown",r>0&&he(r,"attempt"),n==="delayed"&&\`until \${Rt(i\
+shed"&&"outcome unknown",r>0&&he(r,"attempt"),n==="delayed"&&\`until \${Tt(i\
 )}\`,a!==void 0&&\`at \${S(a)}\`];return s(M,{children:[s("a",{href:t,childr\
 en:s(mi,{word:u})})," ",s("span",{class:"note",children:f.filter(Boolean).jo\
 in(", ")}),l!==null&&s("div",{children:s("code",{class:"error",children:S(ns\
-(Co(l)))})})]})}var Mo={row:300,card:2e4},pi=4096,qf=200;function Tn(e){let{\
+(Co(l)))})})]})}var Mo={row:300,card:2e4},pi=4096,qf=200;function Rn(e){let{\
 record:t,max:n=80}=e,{key:o,keyBytes:r}=t;return r!==void 0?s(dl,{base64:r,m\
 ax:n/4}):o===void 0||o===""?s("span",{class:"note",children:o===""?"empty":"\
 \\u2013"}):s("code",{children:cl(o,n)})}function cl(e,t){return S(e,t)+(e.le\
-ngth>t?"\\u2026":"")}function dl({base64:e,max:t}){return s(M,{children:[s(O\
+ngth>t?"\\u2026":"")}function dl({base64:e,max:t}){return s(M,{children:[s(L\
 e,{children:"bytes"})," ",s("code",{children:Nu(e,t)})]})}function Mn({recor\
-d:e}){let{message:t,form:n}=e;if(e.isRemoved)return s(Oe,{tone:"warn",childr\
-en:"removed"});if(jr(e))return s(Oe,{tone:"warn",children:"key erased"});if(\
-n==="null")return s(Oe,{children:"no value"});if(n==="bytes")return s(dl,{ba\
+d:e}){let{message:t,form:n}=e;if(e.isRemoved)return s(Le,{tone:"warn",childr\
+en:"removed"});if(jr(e))return s(Le,{tone:"warn",children:"key erased"});if(\
+n==="null")return s(Le,{children:"no value"});if(n==="bytes")return s(dl,{ba\
 se64:t,max:16});if(t==="")return s("span",{class:"note",children:"empty"});l\
 et o=t.length-Mo.row;return s(M,{children:[s("code",{class:"preview",childre\
 n:S(t,Mo.row)}),o>0&&s("span",{class:"note",children:he(o,"more character")}\
@@ -2112,7 +2112,7 @@ rd:r.value,path:o}),r.value&&s(If,{log:t,offset:n})]})})}function os({record\
 rd. No other record ever gets its offset."]})});let{timestamp:n,producedAtMs\
 :o,form:r,message:i,headers:a={}}=e,l=Object.entries(a).map(([p,y])=>({name:\
 p,value:y})),u=e.headerList??l,f=[["Time",s(wt,{at:n})]];o!==void 0&&f.push(\
-["Producer's time",Rt(o)]),f.push(["Key",s(Tn,{record:e,max:Mo.card})]);let \
+["Producer's time",Tt(o)]),f.push(["Key",s(Rn,{record:e,max:Mo.card})]);let \
 d=r==="bytes"?Xe(atob(i).length):he(i.length,"character");return f.push(["Va\
 lue",r==="null"?s(Mn,{record:e}):\`\${r}, \${d}\`]),s("div",{class:"card-bod\
 y",children:[s(Ce,{as:"list",facts:f}),jr(e)&&s("p",{class:"note",children:"\
@@ -2120,9 +2120,9 @@ This is the tombstone of an erasure, which removes the key's earlier records\
 . Later, it is removed too."}),u.length>0&&s("h3",{children:"Headers"}),u.le\
 ngth>0&&s(Ce,{as:"list",facts:u.slice(0,qf).map(Py)}),r!=="null"&&s(Cy,{reco\
 rd:e,path:t}),s("p",{class:"note",children:[i.length>Mo.card||u.length>qf?"T\
-his is only a part. ":"",s("a",{href:t,onClick:Ls,children:"Show all as JSON\
+his is only a part. ":"",s("a",{href:t,onClick:Os,children:"Show all as JSON\
 "})]})]})}function Py({name:e,value:t,encoding:n}){let o=cl(e,1e3);return t=\
-==null?[o,s(Oe,{children:"no value"})]:n==="base64"?[o,s(dl,{base64:t,max:pi\
+==null?[o,s(Le,{children:"no value"})]:n==="base64"?[o,s(dl,{base64:t,max:pi\
 })]:[o,s("code",{children:cl(t,Mo.card)})]}function Cy({record:e,path:t}){le\
 t{message:n,form:o}=e,r=Jt(()=>o==="bytes"?void 0:Cu(n,Mo.card),[e]),i=[...r\
 ?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],a=i.find(f=>f===Z.value.que\
@@ -2135,35 +2135,35 @@ ildren:i.map(f=>s("a",{href:W({as:f}),"aria-current":f===a?"true":void 0,chi\
 ldren:f}))}),s(B,{of:u,what:"the bytes"}),s("pre",{tabIndex:0,role:"group","\
 aria-label":"Value",class:a==="Bytes"?"dump":"",children:[a==="JSON"&&r?.map\
 (({kind:f,text:d})=>s("span",{class:f,children:S(d)})),a==="Text"&&S(n,Mo.ca\
-rd),a==="Bytes"&&u.value]})]})}var My=1440*60*1e3;var Lk={attempts:ir.attemp\
+rd),a==="Bytes"&&u.value]})]})}var My=1440*60*1e3;var Ok={attempts:ir.attemp\
 ts.range,backoffMs:ir.backoffMs.range,leaseMs:ir.leaseMs.range,delayMs:{mini\
 mum:0,maximum:366*My},max:{minimum:0,maximum:1e3},concurrency:{minimum:0,max\
 imum:1e3},waitMs:{minimum:0,maximum:6e4},waitedMs:{minimum:0,maximum:2**32-1\
 },limit:{minimum:1,maximum:1e3},items:{minimum:0,maximum:1e4}};var Hf={delay\
-Ms:"proglog-delay-ms",runAt:"proglog-run-at"};var Ty=[...Object.values(Hf),o\
+Ms:"proglog-delay-ms",runAt:"proglog-run-at"};var Ry=[...Object.values(Hf),o\
 c,"traceparent","tracestate"];function Jf(e){let{message:t,form:n,key:o,isRe\
 moved:r,keyBytes:i,headerList:a}=e,l=Object.entries(e.headers??{}).filter(([\
-d])=>!Ty.includes(d));if(!((r??i??a)===void 0&&(n==="JSON"||n==="text"&&!t.i\
+d])=>!Ry.includes(d));if(!((r??i??a)===void 0&&(n==="JSON"||n==="text"&&!t.i\
 ncludes("\\r"))&&(o===void 0||/^.+$/.test(o))&&l.every(([d,p])=>/^[^\\s:]+$/\
 .test(d)&&/^(\\S.*)?$/.test(p))))return;let f=l.map(d=>d.join(": ")).join(\`
 \`);return{message:t,form:n==="JSON"?n:"Text",key:o??"",headers:f}}var Ny={n\
 ot_applied:"Nothing was appended.",unknown:"It may have been appended. It's \
 safe to press Append again: nothing is appended twice.",applied:"It was appe\
-nded."},Ry="The log was deleted and created again. To append to it, open thi\
+nded."},Ty="The log was deleted and created again. To append to it, open thi\
 s form again.";function Qf(e){let[t]=re(e.log),n=e.refusal??(t.id===e.log.id\
-?void 0:Ry),o=ze(null),r=ze(void 0),[i,a]=re(void 0),l=f=>o.current?.querySe\
+?void 0:Ty),o=ze(null),r=ze(void 0),[i,a]=re(void 0),l=f=>o.current?.querySe\
 lector(\`[name=\${f}]\`)?.focus();Pn(()=>l("message"),[]);let u=async()=>{if\
 (o.current===null||n!==void 0||i==="busy")return;let f=ml(o.current);if(type\
 of f!="string"){l(f.field),a(s("p",{class:"fault",children:S(f.fault)}));ret\
-urn}a("busy"),r.current=pl(f,r.current);let{said:d,isAppended:p}=await Ly(t,\
+urn}a("busy"),r.current=pl(f,r.current);let{said:d,isAppended:p}=await Oy(t,\
 r.current);p&&(r.current=void 0),a(d),vo()};return s(te,{id:"append",title:"\
 Append a record",tools:s(ye,{to:W({append:""}),children:"Close"}),children:s\
-("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:f=>Oy(f,u),onS\
+("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:f=>Ly(f,u),onS\
 ubmit:f=>{f.preventDefault(),u()},children:[s(fl,{}),s("div",{class:"row",ch\
 ildren:[s("button",{type:"submit",class:"primary","aria-disabled":n!==void 0\
 ||i==="busy",title:n,onClick:f=>la(f)&&f.preventDefault(),children:"Append"}\
 ),s("span",{class:"note",children:n??"or press Ctrl+Enter"})]}),s("div",{rol\
-e:"status",children:i==="busy"?"Appending\\u2026":i})]})})}function Oy(e,t){\
+e:"status",children:i==="busy"?"Appending\\u2026":i})]})})}function Ly(e,t){\
 if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e.ta\
 rget instanceof HTMLTextAreaElement||((n||e.repeat)&&e.preventDefault(),n&&!\
 e.repeat&&t())}function fl({draft:e}){let[t,n]=re(e?.form??"Text");return s(\
@@ -2175,7 +2175,7 @@ e.repeat&&t())}function fl({draft:e}){let[t,n]=re(e?.form??"Text");return s(\
 name:"key",type:"text",spellcheck:!1,defaultValue:e?.key})]}),s("label",{chi\
 ldren:["Headers (optional)",s("textarea",{name:"headers",rows:e?2:1,defaultV\
 alue:e?.headers,spellcheck:!1,placeholder:"name: value"})]})]})}function ml(\
-e){let t=fe(e,"message"),n=fe(e,"form")==="JSON";try{n&&Re(t)}catch(i){retur\
+e){let t=fe(e,"message"),n=fe(e,"form")==="JSON";try{n&&Te(t)}catch(i){retur\
 n{field:"message",fault:\`This isn't JSON: \${i.message}\`}}let o=new Map;fo\
 r(let i of fe(e,"headers").match(/\\S.*/g)??[]){let[,a,l=""]=/^([^:]+):\\s*(\
 .*)$/.exec(i)??[];if(a===void 0)return{field:"headers",fault:"Write each hea\
@@ -2184,9 +2184,9 @@ each header only once."};o.set(a.trim(),l)}let r=JSON.stringify({json:n,key:\
 fe(e,"key")||void 0,headers:o.size>0?Object.fromEntries(o):void 0});return\`\
 {"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}function pl(e,t){retur\
 n t?.body===e?t:{body:e,key:\`dashboard-\${Ms.uuid()}\`}}async function gl({\
-name:e,id:t},{body:n,key:o}){let r=t===0?"dashboard/append":$(["logs",e,"dat\
+name:e,id:t},{body:n,key:o}){let r=t===0?"dashboard/append":A(["logs",e,"dat\
 a"],{id:t}),i=await it(r,{method:"POST",headers:{"Idempotency-Key":o},body:n\
-});return Re(await i.text())}async function Ly(e,t){let n=Ue.now();try{let{o\
+});return Te(await i.text())}async function Oy(e,t){let n=Ue.now();try{let{o\
 ffset:o,duplicate:r}=await gl(e,t),i=\` in \${He(Ue.now()-n)}, on the disks \
 of a majority\`;return{said:s("p",{class:"notice good",children:[r?"Already \
 appended":"Appended"," at offset"," ",s("a",{href:W({tab:"",record:o}),child\
@@ -2213,22 +2213,22 @@ e()+r+(o&&\` whose error contains "\${S(o)}"\`)}function no({log:e,name:t},n\
 ){return["logs",e,"queues",t,"jobs",\`\${n}\`]}function rs(e){let{queue:t,li\
 st:n}=e,{state:o,title:r,part:i}=hi[n],[a,l]=n==="retries"?[n,"retriesFrom"]\
 :["jobs","from"],{[l]:u}=Z.value.query,{key:f,error:d}=yi(o),p={id:t.id,from\
-:u,key:f,error:d,hasFailed:i?.hasFailed,limit:gi},y=$(["logs",t.log,"queues"\
-,t.name,o],p),b=J(y,async O=>An(await O.text(y)));Ze(()=>{b.problem?.code===\
+:u,key:f,error:d,hasFailed:i?.hasFailed,limit:gi},y=A(["logs",t.log,"queues"\
+,t.name,o],p),b=J(y,async L=>$n(await L.text(y)));Ze(()=>{b.problem?.code===\
 "unsafe-change"&&e.onOlder?.()});let x=b.value?.next??void 0,C=(i||f||d?u!==\
 void 0||b.value?.records[0]:t[o]>0)&&s(M,{children:[o==="dead"&&t.dead>gi&&s\
 (jy,{queue:t}),s(bi,{...e})]});return s(te,{id:a,title:r,tools:C,children:[s\
-(B,{of:b,what:"the jobs"}),s(We,{title:r,columns:$y(e),rows:b.value?.records\
-,hasFailed:b.problem!==void 0,idOf:({offset:O})=>O,empty:\`There are no \${u\
+(B,{of:b,what:"the jobs"}),s(We,{title:r,columns:Ay(e),rows:b.value?.records\
+,hasFailed:b.problem!==void 0,idOf:({offset:L})=>L,empty:\`There are no \${u\
 ===void 0?"":"more "}\${Bf(hi[n])}.\`}),(u!==void 0||x!==void 0)&&s("div",{c\
 lass:"card-foot",children:[s(ye,{to:u!==void 0&&W({[l]:""}),children:"First"\
 }),s(ye,{to:x!==void 0&&W({[l]:x}),children:"Next"})]})]})}function jy({queu\
-e:{log:e,name:t,id:n}}){let o=async r=>{let{endOffset:i}=await r.json($(["lo\
-gs",e])),l=await zf(async u=>r.json($(["logs",e,"queues",t,"dead"],{id:n,...\
+e:{log:e,name:t,id:n}}){let o=async r=>{let{endOffset:i}=await r.json(A(["lo\
+gs",e])),l=await zf(async u=>r.json(A(["logs",e,"queues",t,"dead"],{id:n,...\
 yi("dead"),...u})),{size:gi,endOffset:i});return W({from:l===0?"":l})};retur\
-n s("button",{type:"button",onClick:()=>{$s(o)},children:"Newest"})}function\
- Gf({queue:e}){let{from:t}=Z.value.query,n={id:e.id,before:t,limit:gi},o=$([\
-"logs",e.log,"queues",e.name,"finished"],n),r=J(o,async a=>An(await a.text(o\
+n s("button",{type:"button",onClick:()=>{As(o)},children:"Newest"})}function\
+ Gf({queue:e}){let{from:t}=Z.value.query,n={id:e.id,before:t,limit:gi},o=A([\
+"logs",e.log,"queues",e.name,"finished"],n),r=J(o,async a=>$n(await a.text(o\
 ))),i=r.value?.next??void 0;return s(te,{id:"jobs",title:"Finished jobs",chi\
 ldren:[s(B,{of:r,what:"the jobs"}),s(We,{title:"Finished jobs",columns:[...K\
 f(e),{title:"Value",kind:"wide",cell:a=>s(Mn,{record:a})},{title:"Outcome",k\
@@ -2237,24 +2237,24 @@ l:({timestamp:a})=>s(wt,{at:a})}],rows:r.value?.records,hasFailed:r.problem!\
 ==void 0,idOf:({offset:a})=>a,empty:"There are no finished jobs here."}),(t!\
 ==void 0||i!==void 0)&&s("div",{class:"card-foot",children:[s(ye,{to:t!==voi\
 d 0&&W({from:""}),children:"Newest"}),s(ye,{to:i!==void 0&&W({from:i}),child\
-ren:"Older"})]})]})}function Ay({progress:e}){return\`Progress: \${JSON.stri\
+ren:"Older"})]})]})}function $y({progress:e}){return\`Progress: \${JSON.stri\
 ngify(e)}\`}function Kf(e){return[{title:"Offset",kind:"tight",cell:({offset\
-:t})=>s("a",{href:H(no(e,t)),children:k(t)})},{title:"Key",cell:t=>s(Tn,{rec\
-ord:t})}]}function $y(e){let{queue:t,list:n}=e,o=n==="dead"?"Died":"Due";ret\
+:t})=>s("a",{href:H(no(e,t)),children:k(t)})},{title:"Key",cell:t=>s(Rn,{rec\
+ord:t})}]}function Ay(e){let{queue:t,list:n}=e,o=n==="dead"?"Died":"Due";ret\
 urn[...Kf(t),{title:n==="planned"?"Value":"Value and last error",kind:"wide"\
 ,cell:r=>s(M,{children:[s(Mn,{record:r}),r.priority!==void 0&&s("div",{child\
 ren:["Priority: ",r.priority]}),r.progress!==void 0&&s(Mn,{record:{...r,form\
-:"text",message:Ay(r)}}),r.error!=null&&s(vi,{text:r.error})]})},...n==="act\
+:"text",message:$y(r)}}),r.error!=null&&s(vi,{text:r.error})]})},...n==="act\
 ive"?[Dy]:[],{title:"Attempts",kind:"number",cell:({attempt:r=0})=>k(r)},{ti\
 tle:o,kind:"tight",cell:({diedAt:r,dueAt:i=""})=>s(wt,{at:r??i})},{title:"Ac\
 tions",kind:"actions",cell:({offset:r})=>s(bi,{...e,offset:r})}]}function bi\
 (e){let{queue:t,refusal:n,offset:o}=e,{state:r,part:i,run:[a,l]=[]}=hi[e.lis\
 t],u=o===void 0,f=u?\`all \${Bf(hi[e.list])}\`:\`job \${o}\`,{key:d,error:p}\
 =yi(r),y={id:t.id,key:d,error:p,offsets:o,hasFailed:i?.hasFailed},b=["logs",\
-t.log,"queues",t.name,r],x=async(ie,U)=>{let le=await Ye($(U,y),{method:ie})\
-;return he(Re(await le.text()).count,"job")},T=\`The queue has \${he(t[r],\`\
-\${r} job\`)}.\`,C=p?"The other dead jobs":d&&"Jobs with other keys",O=i?.ot\
-hers??(C?\`\${C} stay as they are.\`:T),_=p?"all matches":"all",j=u?\`\${O} \
+t.log,"queues",t.name,r],x=async(ie,U)=>{let le=await Ye(A(U,y),{method:ie})\
+;return he(Te(await le.text()).count,"job")},R=\`The queue has \${he(t[r],\`\
+\${r} job\`)}.\`,C=p?"The other dead jobs":d&&"Jobs with other keys",L=i?.ot\
+hers??(C?\`\${C} stay as they are.\`:R),_=p?"all matches":"all",j=u?\`\${L} \
 \`:"",N=s("p",{children:[j,"Workers get them as soon as they are free."]}),F\
 =s("p",{children:[j,r==="active"&&"The worker is told to stop, but may have \
 done the work. ","A dropped job never runs again. Its record stays in the lo\
@@ -2279,7 +2279,7 @@ dren:o?"Copy and edit":u})}function Uf(e){let{queue:t,job:n,last:o}=e;return\
  o?.result?s(Yf,{...o.result,event:o,queueId:t.id}):o?.outcome!=="done"?n?s(\
 Vy,{queueId:t.id,job:n}):null:s(te,{id:"job-result",title:"Result",children:\
 s("p",{class:"empty",children:"The job has stored no result."})})}function Y\
-f({log:e,offset:t,event:n,queueId:o}){let r=$(["logs",e,"data"],{offset:t}),\
+f({log:e,offset:t,event:n,queueId:o}){let r=A(["logs",e,"data"],{offset:t}),\
 i=J(r,async u=>Uo(await u.text(r)),{everyMs:3e4}),a=n&&i.value&&hf({...i.val\
 ue,timestampMs:Date.parse(i.value.timestamp)},n,o),l=s("a",{href:H(["logs",e\
 ],{from:t,record:t}),children:["Record ",k(t)," of ",S(e)]});return s(te,{id\
@@ -2288,7 +2288,7 @@ ue,timestampMs:Date.parse(i.value.timestamp)},n,o),l=s("a",{href:H(["logs",e\
 ed. The result was probably deleted with its log."}),i.value&&!a&&s(os,{reco\
 rd:i.value,path:r})]})}function Vy({queueId:e,job:t}){let{results:n=""}=Z.va\
 lue.query,{offset:o,key:r=\`\${e}/\${o}\`,timestamp:i}=t,a={queueId:e,job:o,\
-key:r,fromMs:Date.parse(i)},l=J(n,async(u,f)=>f?.next===null?f:u.json($(["lo\
+key:r,fromMs:Date.parse(i)},l=J(n,async(u,f)=>f?.next===null?f:u.json(A(["lo\
 gs",n,"job-result"],{...a,from:f?.next})),{everyMs:1e3,isPaused:n===""});ret\
 urn l.value?.offset!=null?s(Yf,{log:n,offset:l.value.offset,queueId:e}):s(te\
 ,{id:"job-result",title:"Result",children:[s(B,{of:l,what:"the result"}),s("\
@@ -2301,31 +2301,31 @@ results",placeholder:"Log of the results",defaultValue:n}),s("button",{type:\
 "submit",children:"Find"})]}),s("p",{role:"status",children:l.value&&(l.valu\
 e.next===null?"That log has no result of this job.":"Searching\\u2026")})]})\
 ]})}var Fy=10;function Zf(e){let{log:t,name:n,offset:o}=e,r=["logs",t,"queue\
-s",n],i=J($(r),async d=>({queue:await d.json($(r)),log:await d.json($(["logs\
+s",n],i=J(A(r),async d=>({queue:await d.json(A(r)),log:await d.json(A(["logs\
 ",t]))}),{everyMs:1e4}),a=[["Queues",H(["queues"])],[t,H(["logs",t],{tab:"qu\
 eues"})],[n,H(r)]],l={title:\`Job \${k(o)}\`,above:a},{value:u,problem:f}=i;\
 return u&&f?.code.startsWith("unknown-")!==!0?s(Iy,{...u,offset:o,heading:l}\
 ,u.queue.id):s(M,{children:[s(Je,{...l}),s(B,{of:{problem:f},what:"this job"\
-})]})}function Iy(e){let{queue:t,log:n,offset:o}=e,r=vt(n.name),i=$(no(t,o),\
-{id:t.id}),a=J(i,async _=>_.json(i)),l=$(["logs",n.name,"data"],{id:n.id,off\
+})]})}function Iy(e){let{queue:t,log:n,offset:o}=e,r=vt(n.name),i=A(no(t,o),\
+{id:t.id}),a=J(i,async _=>_.json(i)),l=A(["logs",n.name,"data"],{id:n.id,off\
 set:o}),u=J(l,async _=>Uo(await _.text(l)),{everyMs:3e4}),[f,d]=[a.value,u.v\
 alue],p=qy(t,o,f),{state:y,outcome:b="unknown"}=f??{},x=y&&s(mi,{word:b==="u\
-nknown"?y:b}),T=p.value?.events.at(-1),C=y==="finished"&&(b==="done"||b==="u\
-nknown"),O=s("a",{href:H(["logs",n.name],{from:o,record:o}),children:"Show i\
+nknown"?y:b}),R=p.value?.events.at(-1),C=y==="finished"&&(b==="done"||b==="u\
+nknown"),L=s("a",{href:H(["logs",n.name],{from:o,record:o}),children:"Show i\
 n the log"});return s(M,{children:[s(Je,{...e.heading,beside:x,children:[d&&\
 !Gn(a)&&s(wi,{queue:t,log:n,original:d,refusal:r}),y&&y!=="finished"&&s(bi,{\
 queue:t,list:y,offset:o,refusal:r})]}),s(B,{of:a,what:"this job"}),s(or,{rea\
 son:r}),f&&y!=="finished"&&s(Hy,{...f}),t.events==null?s(ci,{queue:t,refusal\
 :r}):s(Jy,{history:p}),s("div",{class:"pair",children:[(f??d)&&s(te,{id:"val\
-ue",title:"Value",tools:O,children:[s(B,{of:u,what:"the value"}),d&&s(os,{re\
-cord:d,path:l})]}),!Gn(p)&&(C||T?.result)&&s(Uf,{queue:t,job:d,last:T})]})]}\
+ue",title:"Value",tools:L,children:[s(B,{of:u,what:"the value"}),d&&s(os,{re\
+cord:d,path:l})]}),!Gn(p)&&(C||R?.result)&&s(Uf,{queue:t,job:d,last:R})]})]}\
 )}function qy(e,t,n){let o=async(i,a)=>{let l=a?.next??void 0,u=a&&l!==void \
-0?[...a.events]:[];for(let f=Fy;;f-=1){let d=$([...no(e,t),"history"],{id:e.\
+0?[...a.events]:[];for(let f=Fy;;f-=1){let d=A([...no(e,t),"history"],{id:e.\
 id,from:l}),{next:p,...y}=await i.json(d);if(u.push(...y.events),p===null||f\
 ===1)return{events:u,next:p};l=p}},r={everyMs:15e3,isPaused:e.events==null};\
 return J([e.events,n?.state,n?.attempt].join(),o,r)}function Hy({state:e,att\
 empt:t,atMs:n,worker:o,priority:r,progress:i,error:a}){let l=[[e==="dead"?"D\
-ied":"Due",ge(n,Rt)],[e==="active"?"Attempt":"Failed attempts",k(t)]];return\
+ied":"Due",ge(n,Tt)],[e==="active"?"Attempt":"Failed attempts",k(t)]];return\
  o!==void 0&&l.push(["Worker",S(o)]),r!==void 0&&l.push(["Priority",r]),i!==\
 void 0&&l.push(["Progress",s("code",{children:S(JSON.stringify(i))})]),a!==n\
 ull&&l.push(["Last error",s(vi,{text:a})]),s(te,{id:"state",title:"State",ch\
@@ -2334,7 +2334,7 @@ ction Jy({history:e}){let t=e.value?.events.map((o,r,i)=>({...o,...li(o,i[r-\
 1]),at:r})),n=t&&Ir(t);return s(te,{id:"attempts",title:"Attempts",children:\
 [s(B,{of:e,what:"the attempts"}),s(We,{title:"Attempts",columns:[{title:"Att\
 empt",kind:"tight",cell:({attempt:o,outcome:r})=>s(M,{children:[k(o)," ",s(m\
-i,{word:r})]})},{title:"Ended",kind:"tight",cell:({endedAtMs:o})=>Rt(o)},{ti\
+i,{word:r})]})},{title:"Ended",kind:"tight",cell:({endedAtMs:o})=>Tt(o)},{ti\
 tle:"Waited",kind:"number",cell:({waitMs:o})=>ge(o,He)},{title:"Ran",kind:"n\
 umber",cell:({runMs:o})=>ge(o,He)},{title:"Worker",cell:({worker:o="\\u2013"\
 })=>S(o)},{title:"Error",kind:"wide",cell:({error:o})=>o&&s(vi,{text:o})}],r\
@@ -2361,7 +2361,7 @@ dren:S(e)}):s(M,{children:[s("a",{href:H(["groups",t]),children:S(t)})," ",s\
 ("span",{class:"sub",children:"Kafka group"})]})}function zy({log:e,refusal:\
 t,cursor:n}){let o=S(n.group??n.name),r=async l=>{let u=Number(fe(l,"offset"\
 )),f=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return await Ye(\
-$(["logs",e.name,"cursors",n.name]),{method:"PUT",body:f}),\`The cursor \${o\
+A(["logs",e.name,"cursors",n.name]),{method:"PUT",body:f}),\`The cursor \${o\
 } is at offset \${k(u)} now.\`},i=n.holder===null?void 0:"A consumer holds t\
 his cursor. Stop it first.",a=s(Wy,{log:e,cursor:n});return s(we,{refusal:t?\
 ?i,label:\`Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`,body:a,verb\
@@ -2379,14 +2379,14 @@ dren:[s("button",{type:"button",onClick:()=>l(String(t)),children:["Start: "\
 ",k(i)]})]})]})}var yl=[{title:"Offset",kind:"tight",cell:({offset:e})=>s("a\
 ",{href:W({record:e}),"aria-label":\`Read offset \${e}\`,children:k(e)})},{t\
 itle:"Time",kind:"tight",cell:({timestamp:e})=>s(wt,{at:e})},{title:"Key",ce\
-ll:e=>s(Tn,{record:e})},{title:"Value",kind:"wide",cell:e=>s(Mn,{record:e})}\
+ll:e=>s(Rn,{record:e})},{title:"Value",kind:"wide",cell:e=>s(Mn,{record:e})}\
 ];function em({log:e}){let{from:t="",key:n="",record:o=""}=Z.value.query,r=t\
 ==="",i=\`\${t} \${n}\`,[a,l]=re(void 0);Pn(()=>l(void 0),[i]);let u=a===i,f\
 =J(i,r?zu(e,n):Qu(e,t,n),r?{everyMs:500,everyMsMax:3e3,isPaused:u}:{everyMs:\
 1/0}),{value:d,problem:p}=f,y=u?"Paused":d&&!p?"Live":"Connecting",b=Wt(o),x\
-=r&&s(M,{children:[s(Oe,{tone:y==="Live"?"good":"plain",children:y}),s("butt\
+=r&&s(M,{children:[s(Le,{tone:y==="Live"?"good":"plain",children:y}),s("butt\
 on",{type:"button",onClick:()=>l(u?void 0:i),children:u?"Resume":"Pause"})]}\
-),T=r?d?.records.at(-1)?.offset:void 0;return s("div",{class:b===void 0?"spl\
+),R=r?d?.records.at(-1)?.offset:void 0;return s("div",{class:b===void 0?"spl\
 it":"split open",children:[b!==void 0&&s(wr,{log:e,offset:b}),s(te,{id:"reco\
 rds",title:r?"Newest records":"Records",tools:x,children:[s("div",{class:"to\
 olbar",children:[s(Uy,{}),s(Gy,{log:e,page:d})]}),s(B,{of:f,what:"the record\
@@ -2395,9 +2395,9 @@ f:H(["logs",e.name],{tab:"search",key:n}),children:"Search without an index"\
 })}),s(We,{title:r?"Records, newest first":"Records, oldest first",columns:y\
 l,rows:r?d?.records.toReversed():d?.records,idOf:({offset:C})=>C,chosenId:b,\
 empty:r?By(e,n):"There are no records on this page.",hasFailed:p!==void 0})]\
-}),s(sr,{text:T===void 0?"":\`Newest offset: \${T}.\`,everyMs:2e4})]})}funct\
+}),s(sr,{text:R===void 0?"":\`Newest offset: \${R}.\`,everyMs:2e4})]})}funct\
 ion By(e,t){let{startOffset:n,endOffset:o}=e;return t===""||n===o?"There are\
- no records yet.":\`None of \${Ts([e])}\${he(o-n,"record")} has this key.\`}\
+ no records yet.":\`None of \${Rs([e])}\${he(o-n,"record")} has this key.\`}\
 function Gy(e){let{from:t="",key:n=""}=Z.value.query,{log:o,page:r}=e,i=r?.r\
 ecords[0]?.offset??Math.min(r?.next??0,o.endOffset),a=\`before:\${i}\`,l=r?.\
 next??1/0,u=t!=="earliest"&&i>Math.max(o.startOffset,r?.startOffset??0);retu\
@@ -2421,12 +2421,12 @@ e==="Time"&&s("span",{class:"note",children:zt}),s("button",{type:"submit",c\
 hildren:"Go"}),n&&s("p",{class:"fault",role:"alert",children:e==="Time"?"Ent\
 er a day and a time.":"An offset must be a whole number, 0 or more."})]})}va\
 r Yy=50,tm=yl.filter(({title:e})=>e!=="Key"),Zy=[{title:"Key",cell:e=>s("a",\
-{href:W({key:e.key,before:"",record:""}),children:s(Tn,{record:e})})},...tm]\
+{href:W({key:e.key,before:"",record:""}),children:s(Rn,{record:e})})},...tm]\
 ;function nm({log:e}){let{key:t="",record:n=""}=Z.value.query,o=Wt(n);return\
  s("div",{class:o===void 0?"split":"split open",children:[o!==void 0&&s(wr,{\
 log:e,offset:o}),t===""?s(Xy,{log:e,chosen:o}):s(eb,{log:e,chosen:o})]})}fun\
-ction om({name:e,id:t},n,o){let r=$(["logs",e,n],{logId:t,...o,limit:Yy});re\
-turn J(r,async i=>An(await i.text(r)),{everyMs:3e3})}function Xy({log:e,chos\
+ction om({name:e,id:t},n,o){let r=A(["logs",e,n],{logId:t,...o,limit:Yy});re\
+turn J(r,async i=>$n(await i.text(r)),{everyMs:3e3})}function Xy({log:e,chos\
 en:t}){let{prefix:n="",after:o=""}=Z.value.query,r=om(e,"keys",{keyPrefix:n,\
 after:o}),{records:i,next:a=null}=r.value??{},l=s("input",{type:"search",pla\
 ceholder:"Key prefix","aria-label":"Key prefix",spellcheck:!1,autocapitalize\
@@ -2444,7 +2444,7 @@ y,r=om(e,"history",{key:n,before:o}),{records:i,next:a=null}=r.value??{},l=s\
 (ye,{to:W({key:"",before:"",record:""}),children:"All keys"}),u=\`This key h\
 as no \${o===""?"":"older "}records.\`;return s(te,{id:"history",title:"Hist\
 ory",tools:l,children:[s("div",{class:"toolbar",children:[s("span",{children\
-:["Key ",s(Tn,{record:{key:n},max:300})]}),s("nav",{class:"row","aria-label"\
+:["Key ",s(Rn,{record:{key:n},max:300})]}),s("nav",{class:"row","aria-label"\
 :"Pages of the history",children:[s(ye,{to:o!==""&&W({before:""}),children:"\
 Newest"}),s(ye,{to:a!==null&&W({before:a}),children:"Older"})]})]}),s(B,{of:\
 r,what:"the history"}),s(We,{title:"Records of the key, newest first",column\
@@ -2455,7 +2455,7 @@ d":["plain","Only the tombstone still has the key"],done:["good","No member \
 has the key or its records"]},tb=[{title:"Offset",kind:"tight",cell:({offset\
 :e})=>k(e),rank:e=>e.offset},{title:"Started",kind:"tight",cell:({startedAt:\
 e})=>s(wt,{at:e})},{title:"State",kind:"long",cell:({state:e})=>s(M,{childre\
-n:[s(Oe,{tone:rm[e][0],children:e}),s("span",{class:"sub",children:rm[e][1]}\
+n:[s(Le,{tone:rm[e][0],children:e}),s("span",{class:"sub",children:rm[e][1]}\
 )]})},{title:"Waits for",kind:"long",cell:({waitsFor:e,unseenBy:t})=>s(M,{ch\
 ildren:[S(e.join("; "),1e3)||"\\u2013",t&&s("span",{class:"sub",children:["N\
 ot yet seen by ",S(t.join(", "),1e3)]})]})}];function sm(e){let{log:t,refusa\
@@ -2465,26 +2465,26 @@ hat:"the erasures"}),s(_t,{title:"Erasures",columns:tb,rows:n===void 0?o.val\
 ue:[],hasFailed:o.problem!==void 0,idOf:({offset:i})=>i,textOf:({offset:i,st\
 ate:a})=>\`\${i} \${a}\`,order:"Offset",empty:n===void 0?"No key has been er\
 ased.":\`\${r} \${n}\`})]})}async function nb(e,{name:t,id:n}){let o=[];for(\
-let r=0;r!==null;){let i=$(["logs",t,"erasures"],{logId:n,from:r,isPassive:"\
+let r=0;r!==null;){let i=A(["logs",t,"erasures"],{logId:n,from:r,isPassive:"\
 true"}),a=await e.json(i);o.push(...a.erasures),r=a.next}return o}function o\
 b({log:e,partitions:t,refusal:n}){let{name:o,id:r,keys:i=!1,tombstoneMs:a=Ko\
 .tombstoneMs}=e,[l,u]=re(""),[f,d]=re(""),p=async()=>{let C=JSON.stringify({\
-key:l,logId:r,...f!==""&&{encoding:f}}),O=await Ye($(["logs",o,"erasures"]),\
-{method:"POST",body:C});return u(""),\`Started the erasure \${k(Re(await O.t\
+key:l,logId:r,...f!==""&&{encoding:f}}),L=await Ye(A(["logs",o,"erasures"]),\
+{method:"POST",body:C});return u(""),\`Started the erasure \${k(Te(await L.t\
 ext()).offset)}.\`},y=t.length===1?"":\`all \${k(t.length)} partitions of \`\
 ,b=\`"\${S(l,500)}"\`,x=s(M,{children:[s("p",{children:["This removes all re\
 cords of the key ",s("code",{class:"exact",children:b})," from"," ",y+S(o),"\
 , on every member. You can't undo it."]}),s("p",{class:"note",children:["A t\
-ombstone with the key stays for ",mn(a),". Backups aren't changed."]})]}),T=\
+ombstone with the key stays for ",mn(a),". Backups aren't changed."]})]}),R=\
 i?void 0:"Turn on the index by key in the settings first.";return s(te,{id:"\
 erase",title:"Erase a key",children:s("div",{class:"card-body",children:[s("\
 p",{class:"note",children:["An erasure permanently removes all records that \
-a key has so far. ",T]}),s("div",{class:"row",children:[s("input",{type:"tex\
+a key has so far. ",R]}),s("div",{class:"row",children:[s("input",{type:"tex\
 t","aria-label":"Key to erase",placeholder:"Key",spellcheck:!1,autocapitaliz\
 e:"off",autocomplete:"off",value:l,onInput:C=>u(C.currentTarget.value)}),s("\
 select",{"aria-label":"Form of the key",onChange:C=>d(C.currentTarget.value)\
 ,children:[s("option",{value:"",children:"text"}),s("option",{value:"base64"\
-,children:"bytes in base64"})]}),s(we,{change:p,refusal:n??T??(l===""?"Type \
+,children:"bytes in base64"})]}),s(we,{change:p,refusal:n??R??(l===""?"Type \
 a key first.":void 0),question:{title:\`Erase a key in \${S(o)}?\`,body:x,ve\
 rb:"Erase",name:o},isDangerous:!0,children:"Erase the key"})]})]})})}functio\
 n _i({name:e}){let t=vr(e),n=vt(e,"admin"),o=t.value?.logs??[],[r]=o;if(r===\
@@ -2506,7 +2506,7 @@ o=="number"?o:n.startOffset);return this.searched+ae(this.#e,n=>Math.max(0,t\
 ted)return;this.#s(o,r),n()}}async#r({log:t,from:n,to:o},r){try{return await\
  this.#o(t,{...this.#n,from:n,to:o},r)}catch(i){if(i.code!=="offset-trimmed"\
 )throw i;return this.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s({log:t,to\
-:n},o){let{records:r,next:i,from:a,to:l,keysMayBeMissing:u}=An(o);if(i===nul\
+:n},o){let{records:r,next:i,from:a,to:l,keysMayBeMissing:u}=$n(o);if(i===nul\
 l||a===void 0||l===void 0)throw new Error("it doesn't report the search's pr\
 ogress");let f=Pu(o),d=r.map((p,y)=>({log:t,record:p,text:f[y]??""}));d.leng\
 th>0&&(this.matches=[...this.matches,...d].sort(rb)),this.matchCount+=d.leng\
@@ -2526,7 +2526,7 @@ Search",children:s(ib,{criteria:a,onStart:p=>{let y=sb(p),b=Object.values(y)\
 fe(e,"key")];return{contains:n,key:o,since:t("since"),until:t("until")}}func\
 tion ib(e){let{contains:t,key:n,since:o,until:r}=e.criteria,i={type:"text",s\
 pellcheck:!1,autocapitalize:"off"},a={type:"datetime-local",step:1,max:"9999\
--12-31T23:59"},l=u=>u&&Rt(Date.parse(u)).replace(" ","T").slice(0,19);return\
+-12-31T23:59"},l=u=>u&&Tt(Date.parse(u)).replace(" ","T").slice(0,19);return\
  s("form",{class:"card-body",autocomplete:"off",onSubmit:u=>{u.preventDefaul\
 t(),e.onStart(u.currentTarget)},children:[s("div",{class:"criteria",children\
 :[s("label",{children:["Text in the value",s("input",{name:"contains",...i,d\
@@ -2544,7 +2544,7 @@ gnal,()=>l({})).then(()=>d(),p=>d(ht(p))),()=>f.abort()},[o]);let u=()=>{!o&\
 &n.isFull&&n.dropMatches(),r(!o)};return{search:n,isRunning:o&&!n.isDone,pro\
 blem:i,toggle:u}}function lb(e){let{logs:t}=e,{search:n,isRunning:o,problem:\
 r,toggle:i}=ab(e),{record:a="",partition:l=""}=Z.value.query,u=Wt(a),f=t.fin\
-d(({name:T})=>st(T)===Number(l))??t[0],{rows:d,foot:p}=Ir(n.matches),y=ub(n,\
+d(({name:R})=>st(R)===Number(l))??t[0],{rows:d,foot:p}=Ir(n.matches),y=ub(n,\
 o,t[0]),b=n.isFull?"Drop these and continue":"Continue",x=s(M,{children:[!n.\
 isDone&&s("button",{type:"button",onClick:i,children:o?"Stop":b}),d.length>0\
 &&s("button",{type:"button",onClick:()=>db(n,t[0]?.name??""),children:["Down\
@@ -2557,7 +2557,7 @@ lass:"notice warn",children:"The log is compacted, so keys with a later reco\
 rd may be missing."}),r&&s("p",{class:"notice warn",role:"alert",children:[s\
 ("strong",{children:"The search has failed."})," ",S(r.message,500)]})]}),d.\
 length>0&&s(We,{title:"Matches, oldest first",columns:cb(n.logCount>1),rows:\
-d,idOf:T=>\`\${T.log.name} \${T.record.offset}\`,chosenId:\`\${f?.name??""} \
+d,idOf:R=>\`\${R.log.name} \${R.record.offset}\`,chosenId:\`\${f?.name??""} \
 \${a}\`,empty:""}),p]}),s(sr,{text:y,everyMs:5e3})]})}function ub(e,t,n){let\
 {searched:o,total:r,matchCount:i,matches:a,logCount:l}=e,u=n?.partitions===v\
 oid 0?"":\` in partition \${st(n.name)}\`,f=l>1?\` in all \${k(l)} partition\
@@ -2565,18 +2565,18 @@ s\`:u,d=\`\${he(r,e.hasHoles?"offset":"record")}\${f}\`,p=i>1?"match":"match\
 es",y=i-a.length,b=y>0?\` The page has dropped \${k(y)} of the matches.\`:""\
 ;if(e.isDone&&r===0)return\`There are no records to search\${f}.\`;if(e.isDo\
 ne)return\`\${i===0?"None":k(i)} of \${d} \${p}.\${b}\`;let x=t?"Searched":"\
-Stopped after",T=e.isFull?" The page can't hold more.":"",C=\`\${k(i)} found\
- so far.\`;return\`\${x} \${k(o)} of \${d}. \${C}\${b}\${T}\`}function cb(e)\
+Stopped after",R=e.isFull?" The page can't hold more.":"",C=\`\${k(i)} found\
+ so far.\`;return\`\${x} \${k(o)} of \${d}. \${C}\${b}\${R}\`}function cb(e)\
 {return[{title:"Offset",kind:"tight",cell:({log:n,record:{offset:o}})=>{let \
 r=e?st(n.name):void 0,i=r===void 0?"":\` of partition \${r}\`;return s("a",{\
 href:W({record:o,partition:r}),"aria-label":\`Read offset \${o}\${i}\`,child\
 ren:k(o)})}},{title:"Time",kind:"tight",cell:({record:n})=>s(wt,{at:n.timest\
 amp})},...e?[{title:"Partition",kind:"number",cell:({log:n})=>st(n.name)}]:[\
-],{title:"Key",cell:({record:n})=>s(Tn,{record:n})},{title:"Value",kind:"wid\
+],{title:"Key",cell:({record:n})=>s(Rn,{record:n})},{title:"Value",kind:"wid\
 e",cell:({record:n})=>s(Mn,{record:n})}]}function db(e,t){let n=document.cre\
 ateElement("a");n.href=URL.createObjectURL(new Blob(e.lines(),{type:"applica\
 tion/x-ndjson"})),n.download=\`\${t.slice(0,200)}.jsonl\`,n.click(),Ue.setTi\
-mer(6e4,()=>URL.revokeObjectURL(n.href))}function am({name:e}){let t=$(["log\
+mer(6e4,()=>URL.revokeObjectURL(n.href))}function am({name:e}){let t=A(["log\
 s",e]),n=J(t,async(u,f)=>er([await u.json(t)],f)),o=vt(e),r=n.problem?.code=\
 =="unknown-log",i=n.value?.logs[0],a=r?void 0:i,l=Z.value.query.append!==voi\
 d 0;return s(M,{children:[s(Je,{title:e,above:[["Logs",H([])]],children:a&&s\
@@ -2614,7 +2614,7 @@ eturn t.map((o,r)=>n.every(i=>i[r]===o)?o:\`
 \`).join(" ").split(\`
 \`).map(o=>o.trim()).reduce((o,r)=>r.length>o.length?r:o)}var bl={type:"text\
 ",spellcheck:!1,autocapitalize:"off"},Si={from:"",retriesFrom:""},um=500;asy\
-nc function vb(e,{log:t,name:n,id:o},r){let i=async(u,f={})=>e.json($(["logs\
+nc function vb(e,{log:t,name:n,id:o},r){let i=async(u,f={})=>e.json(A(["logs\
 ",t,"queues",n,u],{id:o,key:r,...f})),a=\`No job has the key \${r}.\`,l;try{\
 ({jobs:l}=await i("jobs"))}catch(u){if(ht(u).code!=="keys-not-kept")throw u;\
 let f=await Promise.all(ss.map(async d=>i(d,{limit:um})));if(f.some(({next:d\
@@ -2623,7 +2623,7 @@ ey \${r}. Finding others needs an index by key.\`}if(l.length===0)throw new \
 St({detail:a,code:"page"});return Math.max(...l.map(({offset:u})=>u))}functi\
 on cm({queue:e}){return s("form",{class:"joined",autocomplete:"off",onSubmit\
 :t=>{t.preventDefault();let n=fe(t.currentTarget,"job"),o=n.trim().replace(/\
-^"(.+)"$/,"$1");$s(async r=>H(no(e,Wt(n)??await vb(r,e,o))))},children:[s("i\
+^"(.+)"$/,"$1");As(async r=>H(no(e,Wt(n)??await vb(r,e,o))))},children:[s("i\
 nput",{name:"job",...bl,required:!0,size:12,pattern:".*\\\\S.*",title:'If th\
 e key is a number, put it in quotes: "1042"',"aria-label":"Offset or key of \
 a job",placeholder:"Offset or key"}),s("button",{type:"submit",children:"Ope\
@@ -2637,7 +2637,7 @@ xt",placeholder:"Error contains",defaultValue:n},\`error \${n}\`),s("button"\
 ,{type:"submit",children:"Filter"}),t!==""&&s(ye,{to:W({key:"",...Si}),child\
 ren:"All keys"}),e&&n!==""&&s(ye,{to:W({error:"",...Si}),children:"All error\
 s"})]})}function fm({queue:e}){let{key:t,error:n}=Z.value.query,o={id:e.id,k\
-ey:t,limit:um},r=$(["logs",e.log,"queues",e.name,"dead"],o),{value:i}=J(\`\$\
+ey:t,limit:um},r=A(["logs",e.log,"queues",e.name,"dead"],o),{value:i}=J(\`\$\
 {r} \${e.dead>0}\`,async a=>{let{jobs:l,next:u}=await a.json(r);return{kinds\
 :lm(l.map(({error:d})=>d??"")),among:u!==null&&\` of the first \${he(l.lengt\
 h,"job")}\`}},{everyMs:1e4,everyMsMax:12e4});return s("nav",{id:"errors",cla\
@@ -2648,10 +2648,10 @@ current":a===n?"true":void 0,children:[s("code",{children:[S(a,80),a.length>\
 80&&"\\u2026"]})," ",s("span",{class:"count",children:k(l)})]}))]})}var wb=[\
 ["Waiting","blue"],["Active","green"],["Delayed","amber"],["Dead","red"]];fu\
 nction _b(e,t){let n=t?.queue.id===e.id?t:void 0,o=Ue.wallNow(),{waiting:r,a\
-ctive:i,delayed:a,dead:l,done:u}=e,f=Ar(u-(n?.queue.done??0),o-(n?.rates.at(\
+ctive:i,delayed:a,dead:l,done:u}=e,f=$r(u-(n?.queue.done??0),o-(n?.rates.at(\
 -1)?.atMs??o));return{queue:e,jobs:bo(n?.jobs,{atMs:o,values:[r,i,a,l]}),rat\
-es:bo(n?.rates,{atMs:o,values:[f]})}}function mm({log:e,name:t}){let n=$(["l\
-ogs",e,"queues",t]),o=J(n,async(b,x)=>_b(await b.json(n),x)),r=$(["logs",e])\
+es:bo(n?.rates,{atMs:o,values:[f]})}}function mm({log:e,name:t}){let n=A(["l\
+ogs",e,"queues",t]),o=J(n,async(b,x)=>_b(await b.json(n),x)),r=A(["logs",e])\
 ,i=J(r,async b=>b.json(r),{everyMs:1e4}),a=i.value,l=vt(e),u=o.problem?.code\
 .startsWith("unknown-")===!0,f=u||Gn(i)?void 0:o.value,d=f?.queue,p=async()=\
 >{let b=JSON.stringify({id:d?.id,paused:!d?.paused});return await Ye(n,{meth\
@@ -2691,7 +2691,7 @@ ildren:["Partition ",st(e)]}),s("span",{class:"sub",children:S(e)})]}),rank:\
 ({name:e})=>e},...kb.map(([e,t,n])=>({title:e,kind:"number",cell:o=>n(t(o),n\
 n(o)),rank:t}))];function gm({name:e}){let t=vr(e),n=t.problem?.code==="unkn\
 own-log",o=n?void 0:t.value?.logs;return s(M,{children:[s(Je,{title:e,above:\
-[["Logs",H([])]],beside:o&&s(Oe,{children:["Topic with ",he(o.length,"partit\
+[["Logs",H([])]],beside:o&&s(Le,{children:["Topic with ",he(o.length,"partit\
 ion")]})}),s(B,{of:n?{problem:t.problem}:t,what:"this topic"}),o&&s(Pb,{name\
 :e,logs:o},o[0]?.id)]})}function Pb({name:e,logs:t}){let n=al(e),o=Z.value.q\
 uery.tab,r=["search","groups","removal","settings"].find(u=>u===o)??"partiti\
@@ -2707,14 +2707,14 @@ e:"Partitions",columns:Sb,rows:t,idOf:({id:u})=>u,textOf:u=>\`partition \${s\
 t(u.name)} \${u.name}\`,order:"Name",empty:""}),r==="search"&&s(ki,{logs:t})\
 ,r==="groups"&&s(ul,{groups:n,logs:t}),r==="removal"&&s(_i,{name:e}),r==="se\
 ttings"&&s(ii,{topic:e}),r==="settings"&&s(Cb,{name:e})]})}function Cb({name\
-:e}){let t=$(["topics",e]),{value:n}=J(t,async r=>r.json(t),{everyMs:1e4}),o\
+:e}){let t=A(["topics",e]),{value:n}=J(t,async r=>r.json(t),{everyMs:1e4}),o\
 =Object.entries(n?.config??{});return o.length===0?null:s(te,{title:"Setting\
 s from Kafka's clients",children:s("div",{class:"card-body",children:s(Ce,{a\
 s:"list",facts:o.map(([r,i])=>[S(r),S(i)])})})})}function hm(e){let t=ze(nul\
 l);return Pn(()=>{document.title=\`\${e.server}: Token needed \\xB7 proglog\`\
 ,t.current?.focus()},[e.server]),s("main",{class:"sign-in",children:s("form"\
 ,{class:"card card-body",autocomplete:"off",onSubmit:n=>{n.preventDefault(),\
-Lu(fe(n.currentTarget,"token").trim())},children:[s("img",{src:"dashboard/ic\
+Ou(fe(n.currentTarget,"token").trim())},children:[s("img",{src:"dashboard/ic\
 on.svg",alt:"",width:"40",height:"40"}),s("h1",{children:[e.server," needs a\
  token"]}),s("p",{class:"note",id:"token-note",children:"A token is a secret\
  from the cluster's access file. This page keeps it until you close the tab.\
@@ -2727,35 +2727,35 @@ submit",class:"primary",children:"Continue"})]})})}var Mb=[["Logs",[],"M4 6h\
 3 17l9 4 9-4"],["Schedules",["schedules"],"M12 3a9 9 0 100 18 9 9 0 000-18M1\
 2 7v5l3 2"],["Consumer groups",["groups"],"M9 5a3 3 0 100 6 3 3 0 000-6M3 20\
 a6 6 0 0112 0M16 5.3a3 3 0 010 5.4M21 20a6 6 0 00-3-5.2"],["Cluster",["clust\
-er"],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Tb(){let{stat\
-e:e,token:t}=Ln($n),n=Ln(Yo);return e!=="open"?s(hm,{server:n,isRefused:e===\
-"refused"}):s(Nb,{server:n,hasToken:t!==""})}function Nb(e){let{path:t}=Ln(Z\
+er"],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Rb(){let{stat\
+e:e,token:t}=On(An),n=On(Yo);return e!=="open"?s(hm,{server:n,isRefused:e===\
+"refused"}):s(Nb,{server:n,hasToken:t!==""})}function Nb(e){let{path:t}=On(Z\
 ),n=J("cluster",async u=>u.json("cluster",{timeoutMs:5e3})),o=n.value&&js(n.\
 value),r=n.problem!==void 0,i=ze(null),a=t.join("/"),l=ze(a);return Ze(()=>{\
 let u=r?"No answer":\`\${e.server}: \${o?.title??"Connecting"}\`;document.ti\
 tle=S([u,...t.slice(-1),"proglog"].join(" \\xB7 ")),l.current!==a&&(l.curren\
 t=a,i.current?.focus(),scrollTo(0,0))}),s("div",{class:r?"frame stale":"fram\
 e",children:[s("button",{type:"button",class:"skip",onClick:()=>i.current?.f\
-ocus(),children:"Skip to the content"}),s(Ob,{...e,cluster:n,verdict:o}),s("\
-main",{ref:i,tabIndex:-1,children:[r&&s(fn,{children:s(Lb,{cluster:n})}),!r&\
+ocus(),children:"Skip to the content"}),s(Lb,{...e,cluster:n,verdict:o}),s("\
+main",{ref:i,tabIndex:-1,children:[r&&s(fn,{children:s(Ob,{cluster:n})}),!r&\
 &o&&o.tone!=="good"&&a!=="cluster"&&s(fn,{children:s("p",{class:\`notice \${\
 o.tone}\`,children:[s("strong",{children:[o.title,"."]})," ",S(o.text)]})}),\
-s(Rb,{status:n.value}),s(Ku,{})]}),s("footer",{children:[["cluster","metrics\
-","readyz?verbose","openapi.json"].map(u=>s("a",{href:u,onClick:Ls,children:\
+s(Tb,{status:n.value}),s(Ku,{})]}),s("footer",{children:[["cluster","metrics\
+","readyz?verbose","openapi.json"].map(u=>s("a",{href:u,onClick:Os,children:\
 ["/",u.replace("?verbose","")]})),s("span",{class:"note",children:["Times ar\
 e in ",zt]})]}),s(Xu,{}),s(sr,{text:o&&!r?\`\${o.title}. \${o.text}\`:"",eve\
-ryMs:4e3})]})}function Rb({status:e}){let{path:t}=Z.value,[n,o,r,i,a,l=""]=t\
+ryMs:4e3})]})}function Tb({status:e}){let{path:t}=Z.value,[n,o,r,i,a,l=""]=t\
 ,u=J("logs",async(p,y)=>er(await p.list(["logs"]),y),{hasRates:!0,isPaused:o\
 ===void 0?n==="schedules":n!=="groups"}),f=u.value?.logs??[],d=t.join("/");i\
-f(o===void 0){if(n===void 0||n==="logs"||n==="topics")return s(Rf,{logs:u});\
+f(o===void 0){if(n===void 0||n==="logs"||n==="topics")return s(Tf,{logs:u});\
 if(n==="queues")return s(Mf,{logs:f});if(n==="schedules")return s(xc,{});if(\
-n==="groups")return s(Af,{logs:f});if(n==="cluster")return s(Of,{status:e,lo\
+n==="groups")return s($f,{logs:f});if(n==="cluster")return s(Lf,{status:e,lo\
 gs:u})}else if(r===void 0){if(n==="logs")return s(am,{name:o},d);if(n==="top\
-ics")return s(gm,{name:rt(o)},d);if(n==="groups")return s($f,{name:o,logs:f}\
+ics")return s(gm,{name:rt(o)},d);if(n==="groups")return s(Af,{name:o,logs:f}\
 ,d)}else if(n==="logs"&&r==="queues"&&i){if(a===void 0)return s(mm,{log:o,na\
 me:i},d);let p=a==="jobs"?Wt(l):void 0;if(p!==void 0)return s(Zf,{log:o,name\
 :i,offset:p},d)}return s(Je,{title:"There is no such page",above:[["Logs",H(\
-[])]]})}function Ob(e){let{path:t}=Z.value,{problem:n,atMs:o}=e.cluster,r=t[\
+[])]]})}function Lb(e){let{path:t}=Z.value,{problem:n,atMs:o}=e.cluster,r=t[\
 2]??(t[0]==="logs"||t[0]==="topics"?void 0:t[0]),i=o===void 0?"No answer":\`\
 As of \${jn(o)}\`;return s("header",{children:[s("a",{class:"brand",href:H([\
 ]),children:[s("img",{src:"dashboard/icon.svg",alt:"",width:"28",height:"28"\
@@ -2764,14 +2764,14 @@ As of \${jn(o)}\`;return s("header",{children:[s("a",{class:"brand",href:H([\
 0,"aria-current":l[0]===r?"page":void 0,children:[s("svg",{viewBox:"0 0 24 2\
 4","aria-hidden":"true",children:s("path",{d:u})}),a]}))}),s("div",{class:"s\
 erver",children:[s("span",{id:"server",children:e.server}),s("span",{id:"hea\
-lth",children:n===void 0?s(Oe,{tone:e.verdict?.tone??"plain",children:e.verd\
-ict?\`Cluster: \${e.verdict.title}\`:"Connecting"}):s(Oe,{tone:"bad",childre\
+lth",children:n===void 0?s(Le,{tone:e.verdict?.tone??"plain",children:e.verd\
+ict?\`Cluster: \${e.verdict.title}\`:"Connecting"}):s(Le,{tone:"bad",childre\
 n:i})}),e.hasToken&&s("button",{type:"button",onClick:Du,children:"Forget th\
-e token"})]})]})}function Lb({cluster:{atMs:e,problem:t}}){return s("div",{c\
+e token"})]})]})}function Ob({cluster:{atMs:e,problem:t}}){return s("div",{c\
 lass:"notice bad banner",role:"alert",children:[s("p",{children:[s("strong",\
 {children:e===void 0?"No answer.":"Connection lost."})," ",S(t?.message??"",\
 500)," The page keeps retrying."," ",e!==void 0&&\`It shows data from \${jn(\
 e)}.\`]}),s("button",{type:"button",onClick:vo,children:"Retry now"})]})}au(\
-s(Tb,{}),document.getElementById("app")??document.body);
+s(Rb,{}),document.getElementById("app")??document.body);
 `,
 };

@@ -8,12 +8,12 @@ import { Semaphore } from "../common/semaphore.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
-import type { Guard } from "../security/visit.js";
+import type { AuthServices } from "../security/visit.js";
 import type { ClusterService, LogsService } from "../service/api.js";
 import type { Context } from "../service/handlers.js";
 import { ReaderMemory } from "../service/readers/reader-memory.js";
-import { ColdPlaces } from "../service/records/read-places.js";
-import { StreamPlaces, StreamRefusals } from "../service/records/stream-places.js";
+import { ColdReadPermits } from "../service/records/read-places.js";
+import { StreamPermits, StreamRefusals } from "../service/records/stream-places.js";
 import { Tails } from "../service/records/tails.js";
 import type { HttpOptions } from "./options.js";
 import { AppendSlots } from "./request/append-slots.js";
@@ -29,7 +29,7 @@ export type MetricsSource = () => Promise<{
  * The services that the HTTP server gets from the process that it's part of: a node, or a gateway
  * without data.
  */
-export interface HttpServices extends Guard {
+export interface HttpServices extends AuthServices {
   readonly logs: LogsService;
   /** Runs an operation of common/api/operations.ts by its name. */
   readonly call: Call<Context>;
@@ -99,7 +99,7 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
      * Limits reads from the bucket. Before a read waits for the bucket, it moves here from one of
      * the three semaphores above.
      */
-    coldReads: new ColdPlaces(services.clock, reads),
+    coldReads: new ColdReadPermits(services.clock, reads),
     /** Limits long polls to half of the connections, so that other requests still get through. */
     waitingCalls: new Budget(Math.ceil(options.connectionsMax / 2)),
     readerMemory: new ReaderMemory(services.clock, options.readerMemoryBytes),
@@ -107,7 +107,7 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     /**
      * Limits streams. Those that follow a log leave an eighth of the connections to other requests.
      */
-    streamPlaces: new StreamPlaces(
+    streamPlaces: new StreamPermits(
       services.streamRefusals ?? new StreamRefusals(services.clock, services.logger),
       Math.ceil((options.connectionsMax * 7) / 8),
     ),

@@ -20,12 +20,12 @@ import type { Span } from "../observability/tracing.js";
 import { unknownLog } from "../replica/refusals.js";
 import type { Right } from "../security/access.js";
 import type { LogScope } from "../security/log-scope.js";
-import { Visit } from "../security/visit.js";
+import { AuthContext } from "../security/visit.js";
 import type { LogService, ReadOptions } from "../service/api.js";
 import type { ExchangeHost } from "./exchange-host.js";
 import { allowReading } from "./request/cors.js";
 import { splitTokens } from "./request/query-token.js";
-import { compressed, gzipBytesMin, paysForCaller } from "./response/gzip.js";
+import { compressed, gzipBytesMin, shouldCompress } from "./response/gzip.js";
 
 /** The client has closed its connection, so an answer would reach nobody. */
 export class ClientGoneError extends Error {
@@ -64,7 +64,7 @@ export class Exchange {
   readonly response: ServerResponse;
   readonly host: ExchangeHost;
   readonly path: string;
-  readonly visit: Visit;
+  readonly visit: AuthContext;
   /** The values of the `access_token` parameter, which is removed from `target` and `query`. */
   readonly queryTokens: readonly string[];
   /** The path and query, not yet decoded. */
@@ -105,7 +105,7 @@ export class Exchange {
     this.request = request;
     this.response = response;
     this.#expectsContinue = expectsContinue;
-    this.visit = new Visit(host, "http", () => request.socket.remoteAddress ?? "");
+    this.visit = new AuthContext(host, "http", () => request.socket.remoteAddress ?? "");
     [this.target, this.queryTokens] = splitTokens(originForm(request.url ?? "/"));
     const mark = this.target.indexOf("?");
     const path = mark < 0 ? this.target : this.target.slice(0, mark);
@@ -364,7 +364,7 @@ export class Exchange {
     };
     const isPage = text.length >= gzipBytesMin && this.isRead && !("ETag" in all);
     if (isPage) all["Vary"] = [all["Vary"] ?? [], "Accept-Encoding"].flat().join(", ");
-    if (isPage && paysForCaller(this.request)) this.#sendCompressed(status, all, text);
+    if (isPage && shouldCompress(this.request)) this.#sendCompressed(status, all, text);
     else this.send(status, all, text);
   }
 

@@ -7,7 +7,7 @@
  */
 import type { Clock } from "../common/clock.js";
 
-export interface AbsenceSources {
+export interface UnavailabilitySources {
   /** True if this node leads, or knows its leader and keeps up with it. */
   readonly isInTouch: () => boolean;
   /** True if this node has stopped serving. Even its list of topics may be wrong. */
@@ -19,13 +19,13 @@ const patienceMsMin = 2000;
 /** An election whose first round fails takes up to this many timeouts more. */
 const patienceTimeouts = 2;
 
-export class Absence {
-  readonly #sources: AbsenceSources;
+export class Unavailability {
+  readonly #sources: UnavailabilitySources;
   readonly #clock: Clock;
   /** When the node was first seen to be out of touch. */
   #sinceMs: number | undefined;
 
-  constructor(sources: AbsenceSources, clock: Clock) {
+  constructor(sources: UnavailabilitySources, clock: Clock) {
     this.#sources = sources;
     this.#clock = clock;
   }

@@ -88,14 +88,14 @@ export interface KafkaCall {
   /** The most bytes that an answer should have now, if the rest can come with a later one. */
   shareBytes(): number;
   /**
-   * Waits until the event loop has time for this much work, as `Turns.take` does. One confirmation
+   * Waits until the event loop has time for this much work, as `Lane.take` does. One confirmation
    * of the leader wakes many handlers at once, so call this after it.
    */
   turn(work: number): Promise<void> | undefined;
 }
 
 /** The work of looking at all topics or all cursors of a large cluster, for `KafkaCall.turn`. */
-export const surveyWork = 200;
+export const fullScanWork = 200;
 
 /** `silence` sends no answer. `close` ends the connection after the earlier answers. */
 export type Answer<Response> = Response | "silence" | "close";

@@ -6,8 +6,8 @@
  */
 import { ProglogError } from "../common/errors.js";
 import type { Right } from "../security/access.js";
-import type { Deed } from "../security/audit.js";
-import type { Pass } from "../security/pass.js";
+import type { AuditEvent } from "../security/audit.js";
+import type { Permissions } from "../security/pass.js";
 import { hasCode } from "./retried-codes.js";
 import type { Session } from "./session.js";
 import { codes } from "./wire/codes.js";
@@ -45,7 +45,7 @@ export class CallAudit {
   readonly #session: Session;
   readonly #operation: string;
   /** Set once the handler has found that a right is missing. */
-  #lacked: Omit<Deed, "operation"> | undefined;
+  #lacked: Omit<AuditEvent, "operation"> | undefined;
 
   constructor(session: Session, operation: string) {
     this.#session = session;
@@ -60,7 +60,7 @@ export class CallAudit {
     return may;
   }
 
-  noteChange(what: Omit<Deed, "operation">, errorCode: number, mayBeRoutine = false): void {
+  noteChange(what: Omit<AuditEvent, "operation">, errorCode: number, mayBeRoutine = false): void {
     const [{ visit, id }, operation] = [this.#session, this.#operation];
     // It has created a topic on demand.
     if (operation === "Metadata") this.#rehearse("admin", what.log);
@@ -83,7 +83,7 @@ export class CallAudit {
   }
 }
 
-function checkSignIn({ refusal, isNarrowed }: Pass): void {
+function checkSignIn({ refusal, isNarrowed }: Permissions): void {
   if (refusal !== undefined) throw refusal;
   if (isNarrowed)
     throw new ProglogError("unauthenticated", "A narrowed token can't be used on the Kafka port.");

@@ -13,12 +13,12 @@ import type { Random } from "../common/random.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
-import type { Guard } from "../security/visit.js";
+import type { AuthServices } from "../security/visit.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls/tls-files.js";
 import { TlsListener } from "../wire/tls/tls-listener.js";
-import { Absence } from "./absence.js";
-import type { AbsenceSources } from "./absence.js";
+import { Unavailability } from "./absence.js";
+import type { UnavailabilitySources } from "./absence.js";
 import type { NewTopics } from "./admin/parts.js";
 import type { KafkaLimits } from "./api.js";
 import { Brokers } from "./brokers.js";
@@ -26,11 +26,11 @@ import type { BrokerSources } from "./brokers.js";
 import { Connection } from "./connection.js";
 import type { CloseCause, ConnectionParts } from "./connection.js";
 import { SharedMemory } from "./memory.js";
-import { offeredApis } from "./offer.js";
+import { supportedApis } from "./offer.js";
 import type { KafkaServices } from "./offer.js";
 import { Session } from "./session.js";
 
-export interface KafkaListenerParts extends AbsenceSources, Guard {
+export interface KafkaListenerParts extends UnavailabilitySources, AuthServices {
   readonly services: KafkaServices;
   readonly members: BrokerSources;
   readonly tls: TlsFiles | undefined;
@@ -60,7 +60,7 @@ export class KafkaListener {
   readonly #server: Server;
   readonly #tls: TlsListener;
   readonly #throttle: LogThrottle;
-  readonly #absence: Absence;
+  readonly #absence: Unavailability;
   readonly #connections = new Set<Connection>();
   readonly #stopping = new AbortController();
   #timer: Timer | undefined;
@@ -69,12 +69,12 @@ export class KafkaListener {
     const { clock, limits, tls, onRequest, sharedBytes } = parts;
     this.#parts = parts;
     this.#throttle = new LogThrottle(clock);
-    this.#absence = new Absence(parts, clock);
+    this.#absence = new Unavailability(parts, clock);
     const brokers = new Brokers(parts.members);
     const transport = tls === undefined ? "PLAINTEXT" : "SSL";
     const protocol = parts.access === undefined ? transport : `SASL_${transport}`;
     this.#shared = {
-      apis: offeredApis({ ...parts, brokers, protocol, stopping: this.#stopping.signal }),
+      apis: supportedApis({ ...parts, brokers, protocol, stopping: this.#stopping.signal }),
       requestMemory: {
         produce: new SharedMemory(sharedBytes / 2),
         hugeProduce: new SharedMemory(Math.min(produceBytesMax, 2 * sharedBytes)),

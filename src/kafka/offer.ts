@@ -12,7 +12,7 @@ import { recordApis } from "./records/apis.js";
 import type { RecordServices } from "./records/apis.js";
 import { withRetriedCodes } from "./retried-codes.js";
 import { sessionApis } from "./session.js";
-import type { Offer, SessionApi } from "./session.js";
+import type { ApiVersionRanges, SessionApi } from "./session.js";
 
 /** The services of a node that the APIs use. */
 export type KafkaServices = AdminServices & RecordServices & GroupServices;
@@ -53,7 +53,7 @@ const lastInRelease3: Readonly<Partial<Record<string, number>>> = {
  * while a member may run an older release, a node promises no more than that release, though it
  * still answers more.
  */
-function promised(offer: Offer, brokers: AdminParts["brokers"]): Offer {
+function promised(offer: ApiVersionRanges, brokers: AdminParts["brokers"]): ApiVersionRanges {
   if (brokers.refusesNewerGroups) return offer;
   if (brokers.isUpgraded) return offer.filter(({ name }) => name !== consumerGroupHeartbeat.name);
   return offer.flatMap((row) => {
@@ -63,7 +63,7 @@ function promised(offer: Offer, brokers: AdminParts["brokers"]): Offer {
 }
 
 /** Makes the APIs, by their keys. */
-export function offeredApis(
+export function supportedApis(
   parts: AdminParts & { readonly services: KafkaServices },
 ): ReadonlyMap<number, Api | SessionApi> {
   const apis = [

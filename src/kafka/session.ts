@@ -14,8 +14,8 @@ import type { Caller } from "../common/caller.js";
 import { bearerOf } from "../security/access.js";
 import type { Right } from "../security/access.js";
 import type { LogScope } from "../security/log-scope.js";
-import { Visit } from "../security/visit.js";
-import type { Guard } from "../security/visit.js";
+import { AuthContext } from "../security/visit.js";
+import type { AuthServices } from "../security/visit.js";
 import { codes, noFailure } from "./wire/codes.js";
 import type { Failure } from "./wire/codes.js";
 import { apiVersionsKey } from "./wire/messages.js";
@@ -55,14 +55,14 @@ export class Session {
   refusal = "The caller needs a known certificate, or a token with SASL PLAIN or OAUTHBEARER.";
   /** True if the connection ends because the token couldn't be checked. */
   isPutOff = false;
-  readonly visit: Visit;
+  readonly visit: AuthContext;
   readonly #caller: Caller;
   #scopes: Partial<Record<Right, LogScope | undefined>> = {};
   /** Who has signed in with a token. */
   #signedIn: string | undefined;
 
-  constructor(guard: Guard, caller: Caller, host = "") {
-    this.visit = new Visit(guard, "kafka", () => host);
+  constructor(guard: AuthServices, caller: Caller, host = "") {
+    this.visit = new AuthContext(guard, "kafka", () => host);
     this.#caller = caller;
     const refusal = guard.access?.rules.refusalOf(caller);
     if (refusal !== undefined) {
@@ -210,7 +210,7 @@ const saslAuthenticate = sessionApi({
 });
 
 /** The first and the last version of each API. */
-export type Offer = readonly {
+export type ApiVersionRanges = readonly {
   readonly key: number;
   readonly name: string;
   readonly first: number;
@@ -220,7 +220,7 @@ export type Offer = readonly {
 /** The APIs of sessions. ApiVersions offers them and `others`, as far as `promised` keeps them. */
 export function sessionApis(
   others: readonly Tables[],
-  promised: (offer: Offer) => Offer,
+  promised: (offer: ApiVersionRanges) => ApiVersionRanges,
 ): readonly SessionApi[] {
   const apiVersions = sessionApi({
     key: apiVersionsKey,
@@ -239,7 +239,7 @@ export function sessionApis(
     }),
   });
   const own = [apiVersions, saslHandshake, saslAuthenticate];
-  const offer: Offer = [...own, ...others]
+  const offer: ApiVersionRanges = [...own, ...others]
     .map(({ key, name, versions: [first, last] }) => ({ key, name, first, last }))
     .sort((one, other) => one.key - other.key);
   return own;

@@ -4,21 +4,21 @@
  *
  * Invariant: an atomic append is new only if all of its parts are.
  */
-import type { Remembered, Repeat } from "./producers.js";
+import type { RememberedAppend, SequenceFault } from "./producers.js";
 
 /** Why an atomic append isn't new. `part` is the index of the part that revealed this. */
-export type AtomicRepeat =
+export type AtomicDuplicate =
   /** The whole append is a duplicate. `originals` has undefined for each part without records. */
-  | { readonly type: "whole"; readonly originals: readonly (Remembered | undefined)[] }
+  | { readonly type: "whole"; readonly originals: readonly (RememberedAppend | undefined)[] }
   /** Only some of its logs know the sequence. The others may have forgotten it. */
   | { readonly type: "partial"; readonly part: number }
-  | { readonly type: "refused"; readonly part: number; readonly why: Repeat };
+  | { readonly type: "refused"; readonly part: number; readonly why: SequenceFault };
 
 /** @returns undefined if the append is new. */
-export function atomicRepeatOf<Part extends { readonly count: number }>(
+export function atomicDuplicateOf<Part extends { readonly count: number }>(
   parts: readonly Part[],
-  repeatOf: (part: Part) => Repeat | undefined,
-): AtomicRepeat | undefined {
+  repeatOf: (part: Part) => SequenceFault | undefined,
+): AtomicDuplicate | undefined {
   const repeats = parts.map(repeatOf);
   const originals = repeats.map((one) => (one?.type === "duplicate" ? one.original : undefined));
   const known = originals.findIndex((original) => original !== undefined);

@@ -51,14 +51,14 @@ export type CursorChange =
   | { readonly type: "keep"; readonly cursor: number }
   /** Deletes a group's cursor, unless it has been used since `beforeMs` (format 3). */
   | { readonly type: "expire"; readonly cursor: number; readonly beforeMs: number }
-  | Look;
+  | ExpiryCheck;
 
 /**
  * Records that the leader has checked for expired cursors of consumer groups (format 4). If the
  * previous check was more than `gapMsMax` ago, the gap is treated as downtime, in which no group
  * could use its cursors. Their expiry is then postponed by the length of the gap.
  */
-interface Look {
+interface ExpiryCheck {
   readonly type: "look";
   readonly nowMs: number;
   readonly gapMsMax: number;
@@ -119,7 +119,7 @@ interface SavedCursors extends Pick<Checkpoint, "cursors" | "floors"> {
 /** In a restored cluster, cursors keep their numbers, but all claims are released. */
 export const inheritCursors: Inherit = (saved, skip) => {
   // Drop `lookedMs` to restart the expiry period of the consumer groups' cursors. The next expiry
-  // check (`Look`) then marks them all as just used.
+  // check (`ExpiryCheck`) then marks them all as just used.
   const { lookedMs: _, ...floors } = saved.floors;
   const released = (row: CursorRow): CursorRow =>
     row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };
@@ -135,8 +135,8 @@ export class CursorTable {
   /** Every new claim gets a higher epoch than this. undefined before format 3. */
   epochFloor: number | undefined;
   /**
-   * When the leader last checked for expired cursors (`Look`). Undefined before the first check,
-   * and after a restore.
+   * When the leader last checked for expired cursors (`ExpiryCheck`). Undefined before the first
+   * check, and after a restore.
    */
   lookedMs: number | undefined;
   #nextCursor: number;
@@ -236,7 +236,7 @@ export class CursorTable {
     return this.#changed(moved(row, offset, movedMs));
   }
 
-  #look({ nowMs, gapMsMax }: Look): CursorAnswer {
+  #look({ nowMs, gapMsMax }: ExpiryCheck): CursorAnswer {
     const gapMs = nowMs - (this.lookedMs ?? -Infinity);
     this.lookedMs = nowMs;
     for (const row of gapMs > gapMsMax ? this.rows() : []) {

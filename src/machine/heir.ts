@@ -11,7 +11,7 @@ export type Inherited = Checkpoint & { readonly named: NamedLogs; readonly floor
  * Advances counters past any values that the lost cluster may have issued after its state was
  * saved.
  */
-export interface Skip {
+export interface AdvanceCounters {
   /** Advances a counter of row numbers. */
   readonly number: (counter: number) => number;
   /**
@@ -22,7 +22,7 @@ export interface Skip {
 }
 
 /** Adapts one table's state for the new cluster. State that no rule changes is kept as it is. */
-export type Inherit = (saved: Inherited, skip: Skip) => Inherited;
+export type Inherit = (saved: Inherited, skip: AdvanceCounters) => Inherited;
 
 /** The highest value of a field, or the floor if that is higher. */
 export function highest<Field extends string>(

@@ -5,7 +5,7 @@
  * The size of this text decides how long a snapshot takes.
  */
 import { assert } from "../common/assert.js";
-import type { KeyPageRow } from "../storage/checkpoint/rows.js";
+import type { IdempotencyPageRow } from "../storage/checkpoint/rows.js";
 
 export interface KeyAppend {
   readonly timestampMs: number;
@@ -17,7 +17,7 @@ export interface KeyAppend {
 const radix = 36;
 
 /** The baseline from which the first append of a page is delta-encoded. */
-export function startOf({ timestampMs, position }: KeyPageRow): KeyAppend {
+export function startOf({ timestampMs, position }: IdempotencyPageRow): KeyAppend {
   return { timestampMs, position, offset: 0, count: 0 };
 }
 
@@ -33,7 +33,7 @@ export function appendText(append: KeyAppend, before: KeyAppend): string {
   return `${fields.map((field) => field.toString(radix)).join()};`;
 }
 
-export function appendsIn(row: KeyPageRow): KeyAppend[] {
+export function appendsIn(row: IdempotencyPageRow): KeyAppend[] {
   let last = startOf(row);
   return row.appends
     .split(";")

@@ -19,13 +19,18 @@ import { hash } from "node:crypto";
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { keyDigestLength, keysPerPage } from "../storage/checkpoint/rows.js";
-import type { KeyPageRow } from "../storage/checkpoint/rows.js";
+import type { IdempotencyPageRow } from "../storage/checkpoint/rows.js";
 import { appendText, appendsIn, startOf } from "./key-appends.js";
 import type { KeyAppend } from "./key-appends.js";
-import type { Oldest, ProducerList, Remembered, Repeats } from "./producer-list.js";
+import type {
+  DeduplicationStore,
+  Oldest,
+  ProducerList,
+  RememberedAppend,
+} from "./producer-list.js";
 
 interface Page {
-  row: KeyPageRow;
+  row: IdempotencyPageRow;
   /** For each key, the number of the previous key in its hash bucket, or -1. */
   readonly links: Float64Array;
   /**
@@ -40,7 +45,7 @@ const keysPerBucketMax = 4;
 const bucketGrowth = 16;
 const digestWords = keyDigestLength / 4;
 
-export class KeyPages implements Repeats {
+export class IdempotencyKeys implements DeduplicationStore {
   readonly countMax: number;
   /** An older format may have forgotten keys below this position. Stored as `Floors.keys`. */
   floor: number;
@@ -48,7 +53,7 @@ export class KeyPages implements Repeats {
   readonly #startMs: number;
   readonly #pages: Page[];
   /** The result of `rows`, until the next change. */
-  #rows: readonly KeyPageRow[] | undefined;
+  #rows: readonly IdempotencyPageRow[] | undefined;
   /** The number of the next key. */
   #end: number;
   /** The keys that aren't packed into pages yet. They are newer than the packed ones. */
@@ -62,12 +67,12 @@ export class KeyPages implements Repeats {
   /** Caches the last digest, because an append looks up its key several times in a row. */
   #hashed = { id: "", digest: "" };
   /** The last page that was read. That is nearly always the oldest. */
-  #parsed: { readonly row: KeyPageRow; readonly appends: readonly KeyAppend[] } | undefined;
+  #parsed: { readonly row: IdempotencyPageRow; readonly appends: readonly KeyAppend[] } | undefined;
   /** The newest key's append. Undefined if that key was loaded from a checkpoint. */
   #newest: KeyAppend | undefined;
 
   constructor(
-    rows: readonly KeyPageRow[],
+    rows: readonly IdempotencyPageRow[],
     { keys: countMax, salt = "" }: { readonly keys: number; readonly salt?: string },
     clock: Pick<Clock, "now">,
     floor = 0,
@@ -146,11 +151,11 @@ export class KeyPages implements Repeats {
     return { timestampMs, learntMs: this.#learntMs(this.#first) };
   }
 
-  rows(): readonly KeyPageRow[] {
+  rows(): readonly IdempotencyPageRow[] {
     return (this.#rows ??= this.#pages.map(({ row }) => row));
   }
 
-  appendsOf(id: string): readonly Remembered[] {
+  appendsOf(id: string): readonly RememberedAppend[] {
     this.index(Infinity);
     const digest = this.#digestOf(id);
     const first = this.#first;
@@ -167,13 +172,13 @@ export class KeyPages implements Repeats {
     return this.unpacked?.appendsOf(id) ?? [];
   }
 
-  note(id: string, append: Remembered, position: number | undefined): void {
+  note(id: string, append: RememberedAppend, position: number | undefined): void {
     this.pack(1);
     if (this.unpacked === undefined) this.#add(id, append, position);
     else this.unpacked.note(id, append, position);
   }
 
-  #add(id: string, { offset, count, timestampMs }: Remembered, position = offset): void {
+  #add(id: string, { offset, count, timestampMs }: RememberedAppend, position = offset): void {
     this.index(Infinity);
     const at = this.#end % keysPerPage;
     if (at === 0) {

@@ -12,7 +12,7 @@ import { distance } from "./kafka-sequences.js";
  * A producer's append that is in the log. A void append has a count of 0: it uses up a sequence
  * without adding a record, so that a late append with that sequence adds nothing either.
  */
-export type Remembered = ProducerRow["appends"][number];
+export type RememberedAppend = ProducerRow["appends"][number];
 
 /** Number of appends that are remembered for each producer. */
 export const appendCountMax = 5;
@@ -25,7 +25,7 @@ export interface Oldest {
 }
 
 /** A bounded store of recent appends by producer id, used to recognize retries. */
-export interface Repeats {
+export interface DeduplicationStore {
   readonly size: number;
   readonly countMax: number;
   /**
@@ -37,8 +37,8 @@ export interface Repeats {
   forgottenMs(id?: string): number;
   oldest(): Oldest | undefined;
   /** Returns a producer's remembered appends, oldest first, or none if it's unknown. */
-  appendsOf(id: string): readonly Remembered[];
-  note(id: string, append: Remembered, position: number | undefined): void;
+  appendsOf(id: string): readonly RememberedAppend[];
+  note(id: string, append: RememberedAppend, position: number | undefined): void;
 }
 
 /** A remembered producer, with the times needed to tell if any of its appends were forgotten. */
@@ -59,7 +59,7 @@ interface Known {
 /** How many ids are cached in `#oldest` at a time. */
 const oldestCount = 128;
 
-export class ProducerList implements Repeats {
+export class ProducerList implements DeduplicationStore {
   readonly countMax: number;
   /** The remembered producers, by id. */
   readonly #known = new Map<string, Known>();
@@ -139,7 +139,7 @@ export class ProducerList implements Repeats {
     return this.#known.get(id)?.row;
   }
 
-  appendsOf(id: string): readonly Remembered[] {
+  appendsOf(id: string): readonly RememberedAppend[] {
     return this.rowOf(id)?.appends ?? [];
   }
 
@@ -153,7 +153,7 @@ export class ProducerList implements Repeats {
     return present(this.#known.get(id), "every listed producer is remembered");
   }
 
-  note(id: string, append: Remembered, position: number | undefined): void {
+  note(id: string, append: RememberedAppend, position: number | undefined): void {
     const known = this.#known.get(id);
     const before = known?.row.appends ?? [];
     assert(isAfter(before.at(-1), append), "sequences of a producer rise");
@@ -216,7 +216,7 @@ export class ProducerList implements Repeats {
 
 /** True if a sequence comes after that of a producer's newest append. */
 export function isAfter(
-  last: Remembered | undefined,
+  last: RememberedAppend | undefined,
   next: { readonly sequence: number; readonly digest?: number | undefined },
 ): boolean {
   if (last === undefined || next.digest === undefined)

@@ -24,14 +24,14 @@
 import { assert } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { positionOf } from "../storage/checkpoint/rows.js";
-import type { KeyPageRow, ProducerRow } from "../storage/checkpoint/rows.js";
+import type { IdempotencyPageRow, ProducerRow } from "../storage/checkpoint/rows.js";
 import { distance, epochOf, epochSequences, wrapSequence } from "./kafka-sequences.js";
-import { KeyPages } from "./key-pages.js";
+import { IdempotencyKeys } from "./key-pages.js";
 import { ProducerList, appendCountMax, isAfter } from "./producer-list.js";
-import type { Remembered, Repeats } from "./producer-list.js";
+import type { DeduplicationStore, RememberedAppend } from "./producer-list.js";
 
 export { appendCountMax } from "./producer-list.js";
-export type { Remembered } from "./producer-list.js";
+export type { RememberedAppend } from "./producer-list.js";
 
 /** Identifies an append. An append with the same id and sequence is the same append. */
 export interface ProducerSequence {
@@ -128,7 +128,7 @@ export const producerLimits: ProducerLimits = Object.freeze({
 export const certaintyMs = 10 * 60 * 1000;
 
 /** What is known about an append with this producer and sequence. */
-export type Verdict = "new" | "too-old" | Remembered;
+export type Verdict = "new" | "too-old" | RememberedAppend;
 
 /**
  * What happened to an append:
@@ -139,7 +139,7 @@ export type Verdict = "new" | "too-old" | Remembered;
  * - `forgotten`: it is too old to tell
  * - `uncertain`: nothing is known about its producer, which may have been forgotten
  */
-export type Settlement = Remembered | "never" | "open" | "forgotten" | "uncertain";
+export type SequenceOutcome = RememberedAppend | "never" | "open" | "forgotten" | "uncertain";
 
 /** The producer doesn't allow gaps, and must continue with `nextSequence`. */
 interface OutOfSequence {
@@ -148,10 +148,10 @@ interface OutOfSequence {
 }
 
 /** Why an append fails the check of its producer's sequence. */
-export type Repeat =
+export type SequenceFault =
   | OutOfSequence
   /** It is already in the log. */
-  | { readonly type: "duplicate"; readonly original: Remembered }
+  | { readonly type: "duplicate"; readonly original: RememberedAppend }
   /**
    * A client was told that this append will never be applied. To make sure of that, a void append
    * (one without records) has used up its sequence.
@@ -163,9 +163,9 @@ export type Repeat =
   | { readonly type: "forgotten"; readonly position: number };
 
 /** What the state machine knows about one of Kafka's producers (see `gaplessPrefix`). */
-export interface Standing {
+export interface ProducerState {
   /** Its remembered appends, oldest first. */
-  readonly appends: readonly Remembered[];
+  readonly appends: readonly RememberedAppend[];
   /**
    * True if the producer is unknown but may have existed before, so it may start with any sequence.
    */
@@ -189,7 +189,7 @@ export interface KeyMemory {
 export class Producers {
   readonly #limits: ProducerLimits;
   readonly #clock: Pick<Clock, "now">;
-  #keys: ProducerList | KeyPages;
+  #keys: ProducerList | IdempotencyKeys;
   #named: ProducerList;
   /** Producers with client-generated ids. Undefined before format 3. */
   #clients: ProducerList | undefined;
@@ -256,19 +256,19 @@ export class Producers {
    * Moves the idempotency keys from individual rows into pages (key-pages.ts). Called when format 8
    * starts, and when a checkpoint that already has pages is loaded.
    */
-  packKeys(rows: readonly KeyPageRow[] = [], floor?: number): void {
-    const pages = new KeyPages(rows, this.#limits, this.#clock, floor);
+  packKeys(rows: readonly IdempotencyPageRow[] = [], floor?: number): void {
+    const pages = new IdempotencyKeys(rows, this.#limits, this.#clock, floor);
     assert(this.#keys instanceof ProducerList, "keys are packed once");
     pages.adopt(this.#keys);
     this.#keys = pages;
   }
 
   /** The pages of idempotency keys. Undefined before format 8. */
-  get keyPages(): Pick<KeyPages, "rows" | "floor" | "index" | "pack"> | undefined {
-    return this.#keys instanceof KeyPages ? this.#keys : undefined;
+  get keyPages(): Pick<IdempotencyKeys, "rows" | "floor" | "index" | "pack"> | undefined {
+    return this.#keys instanceof IdempotencyKeys ? this.#keys : undefined;
   }
 
-  #kindOf(id: string): Repeats {
+  #kindOf(id: string): DeduplicationStore {
     if (id.startsWith("k") && keyPattern.test(id)) return this.#keys;
     if (isGapless(id)) return this.#gapless;
     return this.#clients !== undefined && clientPattern.test(id) ? this.#clients : this.#named;
@@ -279,7 +279,7 @@ export class Producers {
    * appends.
    */
   states(): readonly ProducerRow[] {
-    const keys = this.#keys instanceof KeyPages ? this.#keys.unpacked : this.#keys;
+    const keys = this.#keys instanceof IdempotencyKeys ? this.#keys.unpacked : this.#keys;
     const lists = [this.#named, this.#clients, keys, this.#gapless].map((kind) => kind?.rows());
     if (this.#states?.lists.every((list, at) => list === lists[at]) !== true) {
       const all = ([] as ProducerRow[]).concat(...lists.filter((list) => list !== undefined));
@@ -337,7 +337,7 @@ export class Producers {
     return appends.length === appendCountMax || this.#forgottenBelow(kind) > 0;
   }
 
-  #forgottenBelow(kind: Repeats): number {
+  #forgottenBelow(kind: DeduplicationStore): number {
     return Math.max(kind === this.#keys ? 0 : this.#floor, kind.forgottenBelow);
   }
 
@@ -383,7 +383,7 @@ export class Producers {
    *
    * @param restoredAt The record position at which the cluster was last restored.
    */
-  standingOf(id: string, isDeleted: (log: number) => boolean, restoredAt?: number): Standing {
+  standingOf(id: string, isDeleted: (log: number) => boolean, restoredAt?: number): ProducerState {
     const row = this.#gapless.rowOf(id);
     return {
       appends: row?.appends ?? [],
@@ -412,7 +412,7 @@ export class Producers {
    * What happened to an append. Sequences rise, so an append whose sequence was skipped is never
    * applied. If the sequence is below the oldest remembered one, the outcome can't be determined.
    */
-  settlementOf(producer: ProducerSequence): Settlement {
+  settlementOf(producer: ProducerSequence): SequenceOutcome {
     const kind = this.#kindOf(producer.id);
     const mayHaveForgotten = this.#clock.now() - kind.forgottenMs(producer.id) < certaintyMs;
     const verdict = this.find(producer);
@@ -429,7 +429,7 @@ export class Producers {
    * @param position The append's position among the records of all logs; undefined if the position
    *   equals the offset.
    */
-  note(id: string, append: Remembered, position?: number): void {
+  note(id: string, append: RememberedAppend, position?: number): void {
     if (isGapless(id) && !this.#gapless.has(id)) this.#noteLog(id);
     this.#kindOf(id).note(id, append, position);
   }

@@ -23,8 +23,8 @@ import { EntryError, kindNameOf } from "../storage/entry-error.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
 import type { FrameHeader } from "../storage/frame.js";
 import { checksumOfRecords } from "../storage/record-cuts.js";
-import { atomicRepeatOf } from "./atomic-repeat.js";
-import type { AtomicRepeat } from "./atomic-repeat.js";
+import { atomicDuplicateOf } from "./atomic-repeat.js";
+import type { AtomicDuplicate } from "./atomic-repeat.js";
 import { BucketTable } from "./bucket-table.js";
 import { CleaningTable } from "./cleaning-table.js";
 import type { CleaningChange } from "./cleaning-table.js";
@@ -40,13 +40,13 @@ import type {
   KeyMemory,
   ProducerLimits,
   ProducerSequence,
-  Repeat,
-  Settlement,
-  Standing,
+  ProducerState,
+  SequenceFault,
+  SequenceOutcome,
 } from "./producers.js";
 import { Events } from "./queues/events.js";
 import { QueueTable } from "./queues/queue-table.js";
-import type { Ending, JobFault } from "./queues/queue-table.js";
+import type { AttemptEnd, JobFault } from "./queues/queue-table.js";
 import { ScheduleTable } from "./schedule-table.js";
 import { tableEntries, tableOf } from "./table.js";
 import type { Table, Tables } from "./table.js";
@@ -89,14 +89,14 @@ export interface Dropped {
     | { readonly type: "job"; readonly fault: JobFault }
     /** The schedule that made the append has already completed this run, or has been changed. */
     | { readonly type: "schedule" }
-    | Repeat;
+    | SequenceFault;
 }
 
-export type { Repeat } from "./producers.js";
+export type { SequenceFault } from "./producers.js";
 
 /** Why an atomic append added nothing. */
 export type AtomicDrop =
-  | AtomicRepeat
+  | AtomicDuplicate
   | { readonly type: "gone"; readonly part: number }
   | { readonly type: "unmet"; readonly part: number; readonly why: Dropped["why"] };
 
@@ -125,7 +125,7 @@ export interface AppliedPart {
 }
 
 /** Where the first record of an append goes: in its log, and among the records of all logs. */
-interface Place {
+interface AppendPosition {
   readonly offset: number;
   readonly position: number | undefined;
 }
@@ -310,12 +310,12 @@ export class StateMachine {
   /**
    * What happened to an append with a producer, according to the entries applied so far.
    */
-  settlementOf({ id, sequence }: ProducerSequence, log: number): Settlement {
+  settlementOf({ id, sequence }: ProducerSequence, log: number): SequenceOutcome {
     return this.#producers.settlementOf({ id: idIn(log, id), sequence });
   }
 
   /** What the entries applied so far say about one of Kafka's producers. */
-  standingOf({ id }: ProducerSequence, log: number): Standing {
+  standingOf({ id }: ProducerSequence, log: number): ProducerState {
     const isDeleted = (other: number): boolean => !this.#logs.has(other);
     return this.#producers.standingOf(idIn(log, id), isDeleted, this.restored?.position);
   }
@@ -329,7 +329,7 @@ export class StateMachine {
    * Checks a producer's sequence against the entries applied so far. Returns why the append would
    * be dropped, or undefined if it's new.
    */
-  repeatOf(producer: ProducerSequence, log: number): Repeat | undefined {
+  repeatOf(producer: ProducerSequence, log: number): SequenceFault | undefined {
     const { position } = this;
     return this.#repeatOf(producerIn(log, producer), { position, isVoid: false });
   }
@@ -337,7 +337,7 @@ export class StateMachine {
   #repeatOf(
     producer: ProducerSequence,
     { position, isVoid }: { readonly position: number; readonly isVoid: boolean },
-  ): Repeat | undefined {
+  ): SequenceFault | undefined {
     const producers = this.#producers;
     const verdict = producers.find(producer);
     if (verdict === "new") {
@@ -576,7 +576,7 @@ export class StateMachine {
    */
   #appendAll(decoded: readonly DecodedPart[], term: number): Applied {
     const parts = decoded.map((part) => ({ terms: decodeConditions(part.conditions)[0], ...part }));
-    const repeat = atomicRepeatOf(
+    const repeat = atomicDuplicateOf(
       parts,
       ({ log, terms }) => terms?.producer && this.repeatOf(terms.producer, log),
     );
@@ -695,7 +695,11 @@ export class StateMachine {
    * job, remembers its producer and returns undefined. Otherwise, returns why the append adds
    * nothing.
    */
-  #tryAccept(part: DecodedPart, condition: Condition, place: Place): Dropped["why"] | undefined {
+  #tryAccept(
+    part: DecodedPart,
+    condition: Condition,
+    place: AppendPosition,
+  ): Dropped["why"] | undefined {
     const { offset, position } = place;
     const producer = condition.producer && producerIn(part.log, condition.producer);
     // A retry gets the same answer as the first time, even if its condition is no longer met.
@@ -731,8 +735,8 @@ export class StateMachine {
   #accept(
     { log, records }: DecodedPart,
     condition: Condition,
-    { offset, position }: Place,
-    result?: Ending["result"],
+    { offset, position }: AppendPosition,
+    result?: AttemptEnd["result"],
   ): void {
     const { count, producer, cursor, job, schedule } = condition;
     if (schedule !== undefined) this.#schedules.run(schedule, offset);

@@ -14,14 +14,14 @@ import { ProglogError } from "../common/errors.js";
 import type { Logger } from "../observability/logger.js";
 import type { NodeId } from "../raft/index.js";
 import type { Replica } from "../replica/replica.js";
-import type { Introduction } from "../replica/transport.js";
+import type { NodeInfo } from "../replica/transport.js";
 import type { PlacementFacts } from "../service/explain/placement-findings.js";
 import type { FindingCode } from "../service/explain/types.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 
 export interface LeaderZoneParts {
   readonly replica: Replica;
-  readonly self: Introduction;
+  readonly self: NodeInfo;
   readonly peers: Pick<PeerCalls, "call">;
   readonly roundTripMs: (id: NodeId) => number | undefined;
   readonly clock: Clock;
@@ -109,7 +109,7 @@ export class LeaderZone {
   }
 
   /** What keeps a member from leading. @throws ProglogError */
-  async #troubleOf({ id, rpcAddr }: Introduction): Promise<string | undefined> {
+  async #troubleOf({ id, rpcAddr }: NodeInfo): Promise<string | undefined> {
     const { peers, replica } = this.#parts;
     const options = { isForAnybody: true };
     const { findings } = await peers.call(rpcAddr, "explain", { isLocal: true }, options);
@@ -167,7 +167,7 @@ export class LeaderZone {
   }
 
   /** @returns Why the member doesn't take over. @throws ProglogError */
-  async #handOver(member: Introduction): Promise<string | undefined> {
+  async #handOver(member: NodeInfo): Promise<string | undefined> {
     const { replica, clock, logger, signal, electionTimeoutMs } = this.#parts;
     const { id, name } = member;
     const asked = this.#asked.get(id);

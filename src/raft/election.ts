@@ -14,7 +14,7 @@ import { assert } from "../common/assert.js";
 import { yieldTurn } from "./crashed-leader.js";
 import { checkFitness, hearsLeader, isDiskStalled, wantsOtherLeader } from "./fitness.js";
 import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
-import { checkLoyalVoters } from "./loyal-voters.js";
+import { checkStickyVoters } from "./loyal-voters.js";
 import { hasQuorum } from "./quorum.js";
 import { appendNoop, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
@@ -26,7 +26,7 @@ import type { RaftState } from "./state.js";
  * Leader stickiness. A node is "loyal" if it is the leader, or has recently heard from a leader
  * that it doesn't want to replace. A loyal node doesn't vote for other nodes.
  */
-export function isLoyal(state: RaftState): boolean {
+export function isSticky(state: RaftState): boolean {
   return state.role === "leader" || (hearsLeader(state) && !wantsOtherLeader(state));
 }
 
@@ -88,7 +88,7 @@ export function checkLeadership(state: RaftState): void {
     return;
   }
   if (checkFitness(state)) appendNoop(state);
-  checkLoyalVoters(state);
+  checkStickyVoters(state);
   if (state.role === "leader") checkCommits(state);
 }
 
@@ -205,7 +205,7 @@ export function handleVoteRequest(state: RaftState, request: VoteRequest): void 
       ? request.isUnfit !== true && request.lastTerm >= state.log.lastTerm
       : isCurrent;
     const granted =
-      request.term > state.term && isGoodEnough && !isLoyal(state) && canStoreVote(state);
+      request.term > state.term && isGoodEnough && !isSticky(state) && canStoreVote(state);
     if (granted) yieldTurn(state, request.from);
     respond(state, request, granted, granted ? request.term : state.term, 0);
     return;

@@ -74,7 +74,7 @@ function couldOthersServe(state: RaftState): boolean {
  * Leader: steps down if it is failing, a voter stays loyal, and the other voters could serve
  * without it. Called at each tick, after `checkFitness`.
  */
-export function checkLoyalVoters(state: RaftState): void {
+export function checkStickyVoters(state: RaftState): void {
   const { failing, tickCount: tick, options, configuration, term } = state;
   if (failing === undefined || !isFailing(state)) return;
   if (!configuration.voters.some(({ id }) => staysLoyal(state, id)) || !couldOthersServe(state)) {

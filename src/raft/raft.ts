@@ -18,7 +18,7 @@ import {
   handleTimeoutNow,
   handleVoteRequest,
   handleVoteResponse,
-  isLoyal,
+  isSticky,
   noteOwnVoteDurable,
   tickElection,
 } from "./election.js";
@@ -461,7 +461,7 @@ export class Raft {
           handleVoteRequest(state, message);
           return false;
         }
-        if (isLoyal(state) && !message.transfer) return false;
+        if (isSticky(state) && !message.transfer) return false;
         becomeFollower(state, message.term, null);
         return true;
       case "voteResponse":

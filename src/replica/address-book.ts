@@ -14,7 +14,7 @@
  * another node by now.
  */
 import type { Member, NodeId } from "../raft/index.js";
-import type { Introduction } from "./transport.js";
+import type { NodeInfo } from "./transport.js";
 
 /**
  * Maximum number of strangers to remember. The transport accepts streams from the same number of
@@ -25,7 +25,7 @@ const strangerCountMax = 128;
 
 export class AddressBook {
   /** What each node last reported about itself, least recent first. */
-  readonly #heard = new Map<NodeId, Introduction>();
+  readonly #heard = new Map<NodeId, NodeInfo>();
   /** The members in the configuration, as of the last time it was read. */
   #listed = new Map<NodeId, Member>();
 
@@ -48,7 +48,7 @@ export class AddressBook {
   }
 
   /** A node reported its own address in a handshake. @returns True if `peers` may change. */
-  hear(member: Introduction): boolean {
+  hear(member: NodeInfo): boolean {
     const known = this.#heard.get(member.id);
     const wasDismissed =
       this.#doubted.get(member.id) === false || this.#strangers.get(member.id) === false;
@@ -73,7 +73,7 @@ export class AddressBook {
   }
 
   /** A node as it last described itself. */
-  heard(id: NodeId): Introduction | undefined {
+  heard(id: NodeId): NodeInfo | undefined {
     return this.#heard.get(id);
   }
 

@@ -53,7 +53,7 @@ interface Retry {
   readonly maxMs: number;
 }
 
-interface Pace {
+interface TaskInterval {
   /** The pause between the end of one step and the start of the next. */
   readonly intervalMs: number;
   readonly startsAtOnce?: boolean;
@@ -112,7 +112,7 @@ export class Task {
   /**
    * Runs `step` repeatedly until the task stops. Resolves after the last step, and never rejects.
    */
-  async periodic(pace: Pace, step: Step): Promise<void> {
+  async periodic(pace: TaskInterval, step: Step): Promise<void> {
     const { clock } = this.#parts;
     const { intervalMs, retry = { firstMs: intervalMs, maxMs: intervalMs } } = pace;
     const routine = { setTimer: setRoutineTimer.bind(undefined, clock) };

@@ -16,7 +16,7 @@ import { refusalError } from "./refusals.js";
 /** Called with the entry's result, with "done" after a leadership transfer, or with an error. */
 type Answer = (result: Applied | "done" | ProglogError) => void;
 
-interface Placed {
+interface ProposedChange {
   readonly id: number;
   readonly term: number;
   deadline: number;
@@ -29,7 +29,7 @@ export class Changes {
   readonly #clock: Clock;
   readonly #answers = new Map<number, Answer>();
   /** Changes that are in the log, by index. */
-  readonly #placed = new Map<number, Placed>();
+  readonly #placed = new Map<number, ProposedChange>();
   #lastId = 0;
 
   constructor(clock: Clock) {

@@ -32,7 +32,7 @@ interface Wait {
   readonly done: (held: CopiesHeld) => void;
 }
 
-export class CopyWaits {
+export class ReplicationWaits {
   readonly #clock: Clock;
   readonly #countMax: number;
   /** Returns undefined if this node isn't the leader. */

@@ -11,14 +11,14 @@ import type { StateDigest } from "../machine/state-digest.js";
 import type { StateMachine } from "../machine/state-machine.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 
-export interface KeptStatesParts {
+export interface RetainedStatesParts {
   /** Returns undefined while the state is inconsistent: during an install, or after a failure. */
   readonly machine: () => Pick<StateMachine, "appliedIndex" | "capture"> | undefined;
   readonly clock: Pick<Clock, "now">;
   readonly lane: Lane;
 }
 
-interface Kept {
+interface RetainedState {
   askedMs: number;
   /** Set when the entry is applied, and held until the digest is requested. */
   state?: Checkpoint | undefined;
@@ -29,12 +29,12 @@ interface Kept {
 const keptMax = 16;
 const keptMs = 15_000;
 
-export class KeptStates {
-  readonly #parts: KeptStatesParts;
+export class RetainedStates {
+  readonly #parts: RetainedStatesParts;
   /** The kept states, by the index of their entry. */
-  readonly #kept = new Map<number, Kept>();
+  readonly #kept = new Map<number, RetainedState>();
 
-  constructor(parts: KeptStatesParts) {
+  constructor(parts: RetainedStatesParts) {
     this.#parts = parts;
   }
 

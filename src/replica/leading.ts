@@ -8,7 +8,7 @@
 /** Starts work for a term. The signal aborts when this node no longer leads in that term. */
 export type LeaderWork = (term: number, signal: AbortSignal) => void;
 
-export class Leading {
+export class LeaderTasks {
   /** Each registered task, with the controller that aborts it while it is running. */
   readonly #works = new Map<LeaderWork, AbortController | undefined>();
   readonly #termNow: () => number | undefined;

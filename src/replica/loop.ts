@@ -34,10 +34,10 @@ import { Applier } from "./applier.js";
 import { Background } from "./background.js";
 import { Changes } from "./changes.js";
 import { Checkpointer } from "./checkpointer.js";
-import { CopyWaits, memberDisksOf } from "./copy-waits.js";
+import { memberDisksOf, ReplicationWaits } from "./copy-waits.js";
 import { DurableWaits } from "./durable-waits.js";
 import { decodeEntry, frameOf, numberCommand } from "./entry-frame.js";
-import { KeptStates } from "./kept-states.js";
+import { RetainedStates } from "./kept-states.js";
 import type { ReplicaOptions } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Proposals } from "./proposals.js";
@@ -45,17 +45,17 @@ import { Reads } from "./reads.js";
 import { refusalError } from "./refusals.js";
 import { droppableFor } from "./retention/follower-hold.js";
 import { JournalHold } from "./retention/journal-hold.js";
-import { RewriteRoom } from "./retention/rewrite-room.js";
-import { SnapshotInstalling } from "./snapshot/snapshot-installing.js";
+import { RewriteSpace } from "./retention/rewrite-room.js";
+import { SnapshotInstaller } from "./snapshot/snapshot-installing.js";
 import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
 import { isBulk } from "./transport.js";
 import type { Transport } from "./transport.js";
 import { ClockWatch } from "./watch/clock-watch.js";
-import { DiskPace } from "./watch/disk-pace.js";
-import { DiskTest } from "./watch/disk-test.js";
+import { SlowDiskDetector } from "./watch/disk-pace.js";
+import { DiskProbe } from "./watch/disk-test.js";
 import { copies, DiskWatch } from "./watch/disk-watch.js";
 import { Lag } from "./watch/lag.js";
-import { LeadWatch } from "./watch/lead-watch.js";
+import { LeaderHealth } from "./watch/lead-watch.js";
 import type { ReplicaObserver } from "./watch/observer.js";
 
 /**
@@ -94,17 +94,17 @@ export class ReplicaLoop {
   readonly background: Background;
   readonly checkpointer: Checkpointer;
   readonly journal: JournalHold;
-  readonly installing: SnapshotInstalling;
-  readonly rewriteRoom: RewriteRoom;
-  readonly keptStates: KeptStates;
+  readonly installing: SnapshotInstaller;
+  readonly rewriteRoom: RewriteSpace;
+  readonly keptStates: RetainedStates;
   /** The number of snapshots that this process has installed. */
   snapshotCount = 0;
   readonly diskWatch: DiskWatch;
-  readonly diskPace: DiskPace;
+  readonly diskPace: SlowDiskDetector;
   readonly clockWatch: ClockWatch;
-  readonly leadWatch: LeadWatch;
+  readonly leadWatch: LeaderHealth;
   /** Committed appends that wait for their write concern, which asks for more than a majority. */
-  readonly copies: CopyWaits;
+  readonly copies: ReplicationWaits;
   /** How far this node is behind its leader. */
   readonly lag: Lag;
   /** The members' current addresses, as handshakes report them. */
@@ -151,11 +151,11 @@ export class ReplicaLoop {
     this.proposals = new Proposals(parts.clock, limits, () =>
       Math.max(this.clockWatch.time.nowMs(), stampMsMin?.() ?? 0),
     );
-    this.copies = new CopyWaits(parts.clock, parts.options.copyWaitsMax, () =>
+    this.copies = new ReplicationWaits(parts.clock, parts.options.copyWaitsMax, () =>
       memberDisksOf(this.raft.status()),
     );
     this.lag = new Lag(parts.clock, () => this.applier.machine.appliedIndex);
-    this.leadWatch = new LeadWatch(parts);
+    this.leadWatch = new LeaderHealth(parts);
     this.reads = new Reads(parts.random);
     this.changes = new Changes(parts.clock);
     this.#durable = new DurableWaits(() => this.raft.durableIndex);
@@ -169,8 +169,8 @@ export class ReplicaLoop {
         this.proposals.pendingBytes + Math.ceil(parts.logs.unwrittenBytes / copies),
       onFailed: this.#onFailed,
     });
-    this.diskPace = new DiskPace(parts.clock, parts.options.tickMs);
-    this.rewriteRoom = new RewriteRoom({
+    this.diskPace = new SlowDiskDetector(parts.clock, parts.options.tickMs);
+    this.rewriteRoom = new RewriteSpace({
       logs: parts.logs,
       segmentBytes: () => this.applier.machine.segmentBytes,
       freeBytes: () => this.diskWatch.freeBytes,
@@ -187,7 +187,7 @@ export class ReplicaLoop {
       },
     });
     this.installing = this.#makeInstalling();
-    this.keptStates = new KeptStates({
+    this.keptStates = new RetainedStates({
       clock: parts.clock,
       lane: parts.budget.lane("background"),
       machine: () => (this.#isStopped || this.installing.isBusy ? undefined : this.applier.machine),
@@ -228,8 +228,8 @@ export class ReplicaLoop {
     });
   }
 
-  #makeInstalling(): SnapshotInstalling {
-    return new SnapshotInstalling({
+  #makeInstalling(): SnapshotInstaller {
+    return new SnapshotInstaller({
       ...this.#parts,
       applier: this.applier,
       checkpointer: this.checkpointer,
@@ -272,7 +272,7 @@ export class ReplicaLoop {
     });
     this.followConfiguration();
     const pauseTicks = options.electionTicks / 2;
-    const diskTest = new DiskTest({ raftLog, diskWatch: this.diskWatch, pauseTicks });
+    const diskTest = new DiskProbe({ raftLog, diskWatch: this.diskWatch, pauseTicks });
     const tick = (): void => {
       if (this.#isStopped) return;
       this.#timer = setRoutineTimer(clock, options.tickMs, tick);

@@ -25,7 +25,7 @@ import {
   checkCovered,
   checkFollows,
   checkTerm,
-  isOvertaken,
+  isReplacedBySnapshot,
 } from "../storage/checkpoint/checkpoint-check.js";
 import { emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
@@ -33,7 +33,7 @@ import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
 import { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { DamageError } from "../storage/damage.js";
 import { stampSlot } from "../storage/frame.js";
-import type { EntryPlaces } from "../storage/raft-log/entry-places.js";
+import type { EntryLocations } from "../storage/raft-log/entry-places.js";
 import { RaftLogStore } from "../storage/raft-log/raft-log.js";
 import type { OpenedRaftLog, RaftLogOptions } from "../storage/raft-log/raft-log.js";
 import { frameOf, parseConfiguration } from "./entry-frame.js";
@@ -143,7 +143,7 @@ async function fitLog(opened: OpenedRaftLog, checkpoint: Checkpoint): Promise<Lo
   checkCovered(opened.coveredIndex, checkpoint);
   checkFollows(places, checkpoint);
   if (places.isEmpty) return atCheckpoint(checkpoint);
-  if (isOvertaken(places, checkpoint)) {
+  if (isReplacedBySnapshot(places, checkpoint)) {
     await new Promise<void>((resolve) => {
       opened.log.append({ truncateFrom: 1, coveredIndex: appliedIndex, frames: [] }, resolve);
     });
@@ -168,7 +168,7 @@ function atCheckpoint({ appliedIndex, appliedTerm }: Checkpoint): LogImage {
  * Describes the entries after `snapshotIndex` for the core. The entry at `snapshotIndex` is treated
  * as compacted, so only its term is kept.
  */
-function imageOf(places: EntryPlaces, snapshotIndex: number, snapshotTerm: number): LogImage {
+function imageOf(places: EntryLocations, snapshotIndex: number, snapshotTerm: number): LogImage {
   const runs = places.termRuns();
   const termRuns = runs
     .filter(

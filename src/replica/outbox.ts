@@ -25,7 +25,7 @@ import type {
  */
 const commitDelayMs = 2;
 
-interface Held {
+interface PendingMessage {
   readonly message: Message;
   readonly after: number;
 }
@@ -33,7 +33,7 @@ interface Held {
 export class Outbox {
   readonly #clock: Pick<Clock, "setTimer">;
   readonly #send: (message: Message) => void;
-  #held: Held[] = [];
+  #held: PendingMessage[] = [];
   #durableToken = 0;
   /** The delayed heartbeat for each peer. */
   readonly #delayed = new Map<NodeId, AppendEntriesRequest>();
@@ -105,7 +105,7 @@ export class Outbox {
     assert(token >= this.#durableToken, "durability only grows");
     this.#durableToken = token;
     const free: Message[] = [];
-    const held: Held[] = [];
+    const held: PendingMessage[] = [];
     for (const waiting of this.#held) {
       if (waiting.after <= token) free.push(waiting.message);
       else held.push(waiting);

@@ -14,7 +14,7 @@ const gapMs = 12;
  */
 const load = { share: 0.6, ms: 50 };
 
-export class Pace {
+export class ProposalBatcher {
   readonly #clock: Clock;
   readonly #hasBacklog: () => boolean;
   readonly #held: (() => void)[] = [];

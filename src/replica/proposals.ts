@@ -27,7 +27,7 @@ import type {
   AppliedPart,
   AtomicDrop,
   Dropped,
-  Repeat,
+  SequenceFault,
 } from "../machine/state-machine.js";
 import type { Proposal, Refusal } from "../raft/index.js";
 import { cursorError, jobError, refusalError, stopping, unknownLog } from "./refusals.js";
@@ -514,7 +514,7 @@ function answerOf(append: Append, { why }: Pick<Dropped, "why">): Appended | Pro
     case "schedule":
       return new ProglogError("unavailable", "The schedule has run already, or was changed.");
     default:
-      return repeatAnswer(why);
+      return duplicateAnswer(why);
   }
 }
 
@@ -546,7 +546,7 @@ export function dropAnswer({ parts }: AtomicAppend, drop: AtomicDrop): Appended 
 }
 
 /** The result of an append whose sequence isn't its producer's next one, such as a duplicate. */
-export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
+export function duplicateAnswer(repeat: SequenceFault): Appended | ProglogError {
   switch (repeat.type) {
     case "duplicate": {
       const { offset, count, timestampMs } = repeat.original;

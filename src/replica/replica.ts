@@ -24,26 +24,26 @@ import type { FrameKind } from "../storage/frame.js";
 import { keyWidthOf } from "../storage/keys/key-width.js";
 import type { AddressBook } from "./address-book.js";
 import type { Background } from "./background.js";
-import type { CopyWaits } from "./copy-waits.js";
+import type { ReplicationWaits } from "./copy-waits.js";
 import { Formats } from "./formats.js";
 import { KeyIndexes } from "./indexes/key-indexes.js";
-import { Leading } from "./leading.js";
+import { LeaderTasks } from "./leading.js";
 import type { LeaderWork } from "./leading.js";
 import { ReplicaLoop } from "./loop.js";
 import type { ReplicaParts } from "./loop.js";
-import { Pace } from "./pace.js";
+import { ProposalBatcher } from "./pace.js";
 import type { AppendDone } from "./proposals.js";
 import { cannotConfirm } from "./reads.js";
 import { outvoted, refusalError, stopping } from "./refusals.js";
 import { answerSegment } from "./repair/segment-exchange.js";
 import type { SegmentAnswer, SegmentRequest } from "./repair/segment-exchange.js";
 import { ReplicaDisk } from "./replica-disk.js";
-import { Serving } from "./serving.js";
+import { OutvotedMembers } from "./serving.js";
 import { SegmentTimes } from "./indexes/segment-times.js";
 import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
 import type { SnapshotPart, SnapshotRequest } from "./snapshot/snapshot-parts.js";
 import { sendSnapshot } from "./snapshot/snapshot-sending.js";
-import type { Introduction } from "./transport.js";
+import type { NodeInfo } from "./transport.js";
 import type { Lag } from "./watch/lag.js";
 import { DiskWiper } from "./retention/disk-wiper.js";
 
@@ -51,7 +51,7 @@ import { DiskWiper } from "./retention/disk-wiper.js";
  * Who leads, and whether a leader can be elected. Callers use it to choose between the errors
  * `no-leader` and `no-quorum`.
  */
-export interface Contact {
+export interface QuorumStatus {
   readonly leaderId: NodeId | null;
   /** True if this node recently heard from enough voters to elect a leader. */
   readonly hasQuorum: boolean;
@@ -74,11 +74,11 @@ const backlogMin = 8;
 export class Replica {
   readonly formats: Formats;
   readonly disk: ReplicaDisk;
-  readonly serving = new Serving(() => this.#stopServing());
+  readonly serving = new OutvotedMembers(() => this.#stopServing());
   /** Resolves if the node must stop: the disk has failed, or an invariant is broken. */
   readonly failed: Promise<Error>;
   /** Committed appends that wait for their write concern, which asks for more than a majority. */
-  readonly copies: CopyWaits;
+  readonly copies: ReplicationWaits;
   /** How far this node is behind its leader. */
   readonly lag: Lag;
   /** The members' current addresses, as handshakes report them. */
@@ -92,9 +92,9 @@ export class Replica {
   readonly background: Background;
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
-  readonly #leading: Leading;
+  readonly #leading: LeaderTasks;
   readonly #wiper: DiskWiper;
-  readonly #pace: Pace;
+  readonly #pace: ProposalBatcher;
   /** The number of table changes that are waiting for their result. */
   #changeCount = 0;
   /** The number of appends that have arrived since the last proposal. */
@@ -140,14 +140,14 @@ export class Replica {
     this.times = new SegmentTimes({ ...parts, background: this.background });
     this.#wiper = new DiskWiper(parts, this.#loop, this.keys);
     this.disk = new ReplicaDisk(parts, this.#loop, this.#wiper);
-    this.#leading = new Leading(() =>
+    this.#leading = new LeaderTasks(() =>
       this.isLeader && this.hasAppliedInTerm && !this.serving.isOutvoted ? this.term : undefined,
     );
     // These listeners are registered first, so that leader-only work has already started or stopped
     // when the other listeners run.
     this.onChange(() => this.#leading.follow());
     this.onApplied(() => this.#leading.follow());
-    this.#pace = new Pace(parts.clock, () => this.#hasBacklog());
+    this.#pace = new ProposalBatcher(parts.clock, () => this.#hasBacklog());
     this.onApplied(() => this.#pace.follow());
   }
 
@@ -192,7 +192,7 @@ export class Replica {
   }
 
   /** A member reported its address: dial it there from now on. */
-  hearAddress(member: Introduction): void {
+  hearAddress(member: NodeInfo): void {
     if (this.addresses.hear(member)) this.#loop.followConfiguration();
   }
 
@@ -313,7 +313,7 @@ export class Replica {
     return this.#loop.raft.status();
   }
 
-  contact(): Contact {
+  contact(): QuorumStatus {
     const { leaderId } = this.#loop.raft;
     if (leaderId !== null) return { leaderId, hasQuorum: true };
     const { id, configuration } = this.#loop.raft.status();

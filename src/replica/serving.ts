@@ -7,7 +7,7 @@
 import type { NodeId } from "../raft/index.js";
 import { outvoted } from "./refusals.js";
 
-export class Serving {
+export class OutvotedMembers {
   readonly #onStop: () => void;
   readonly #outvotedIds = new Set<NodeId>();
   #isOutvoted = false;

@@ -13,7 +13,7 @@ import type { Member, Message, NodeId } from "../raft/message.js";
 export type Peer = Member;
 
 /** A node as it introduces itself to others. Its tags must never reach the log. */
-export interface Introduction extends Member {
+export interface NodeInfo extends Member {
   /** undefined if this message doesn't carry the tags. */
   readonly tags?: Tags | undefined;
   /** The newest disk format that the node knows. undefined if this message doesn't say. */

@@ -24,16 +24,16 @@ import type {
 import type { Disk } from "../storage/disk/disk.js";
 import { noFormation, writeIdentity } from "../storage/identity.js";
 import { UsageError } from "../common/usage-error.js";
-import { withNewNumbers } from "./new-numbers.js";
+import { withAdvancedCounters } from "./new-numbers.js";
 import { createRaftLog, restoredTerm } from "./offline-logs.js";
-import { RestoreRoom } from "./restore-room.js";
+import { RestoreSpace } from "./restore-room.js";
 
 /** Names that an empty directory may contain: the lock, and what a new file system starts with. */
 const emptyNames: ReadonlySet<string> = new Set(["lock", "lost+found"]);
 /** Every cluster starts with two entries: its members and its settings. */
 const foundingCount = 2;
 
-export interface FoundingParts {
+export interface BootstrapParts {
   /** The data directory. */
   readonly disk: Disk;
   /** Opens the checkpoints in the directory. Called after the directory is locked. */
@@ -92,17 +92,18 @@ async function checkEmpty(disk: Disk, log: SavedLog | undefined): Promise<boolea
  * Fills an empty directory. If that fails, it removes what it has created.
  *
  * @param plan `bytes` is the space that the logs are already known to need.
- * @param write Writes the commit logs durably, and returns their state as `founded` makes it.
+ * @param write Writes the commit logs durably, and returns their state as `bootstrapState` makes
+ *   it.
  * @throws ProglogError `disk-full`; DiskError; what `write` throws.
  */
-export async function foundCluster<Written extends { readonly checkpoint: Checkpoint }>(
-  parts: FoundingParts,
+export async function bootstrapCluster<Written extends { readonly checkpoint: Checkpoint }>(
+  parts: BootstrapParts,
   { ids, bytes }: { readonly ids: RestoredIds; readonly bytes: number },
-  write: (room: RestoreRoom) => Promise<Written>,
+  write: (room: RestoreSpace) => Promise<Written>,
 ): Promise<Written & RestoredIds> {
   const { disk } = parts;
   try {
-    const room = new RestoreRoom(await disk.freeBytes(), parts.raftLogFileBytes);
+    const room = new RestoreSpace(await disk.freeBytes(), parts.raftLogFileBytes);
     room.check(bytes);
     const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
     await writeIdentity(disk, { ...ids, ...whole, formation: noFormation });
@@ -126,7 +127,11 @@ export async function foundCluster<Written extends { readonly checkpoint: Checkp
 }
 
 /** Makes a saved state that of a new cluster, in which this node is the only member. */
-export function founded(parts: FoundingParts, ids: RestoredIds, saved: Checkpoint): Checkpoint {
+export function bootstrapState(
+  parts: BootstrapParts,
+  ids: RestoredIds,
+  saved: Checkpoint,
+): Checkpoint {
   // Don't guess a missing address. The guess may be the address of a node of the old cluster, and
   // clients that ask for the leader would write there.
   const { nodeName: name, rpcAddr = "", httpAddr = "", clock, random } = parts;
@@ -134,7 +139,7 @@ export function founded(parts: FoundingParts, ids: RestoredIds, saved: Checkpoin
   const members: Configuration = { voters, learners: [] };
   const { formerClusterId: _former, raftFile: _file, ...state } = saved;
   return {
-    ...withNewNumbers(state, random, clock.wallNow()),
+    ...withAdvancedCounters(state, random, clock.wallNow()),
     appliedIndex: Math.max(saved.appliedIndex, foundingCount),
     // The frames of saved segments keep their old terms. Nothing reads the terms in segments.
     appliedTerm: restoredTerm,
@@ -147,22 +152,22 @@ export function founded(parts: FoundingParts, ids: RestoredIds, saved: Checkpoin
 function withoutRetention(checkpoint: Checkpoint): Checkpoint {
   const { named } = checkpoint;
   if (named === undefined) return checkpoint;
-  const defaultRetention = keepingAll(named.defaultRetention);
-  const logs = named.logs.map(({ row, state }) => ({ row: keepingAll(row), state }));
+  const defaultRetention = withUnlimitedRetention(named.defaultRetention);
+  const logs = named.logs.map(({ row, state }) => ({ row: withUnlimitedRetention(row), state }));
   return { ...checkpoint, named: { ...named, defaultRetention, logs } };
 }
 
-export const keepAll = { retentionBytes: 0, retentionMs: 0 };
+export const unlimitedRetention = { retentionBytes: 0, retentionMs: 0 };
 
 /**
  * The settings of a log that neither deletes nor compacts its records. Local limits stay, because
  * they lose no record, and the log may be larger than the disk.
  */
-export function keepingAll<Settings extends DefaultRetention>({
+export function withUnlimitedRetention<Settings extends DefaultRetention>({
   compact: _,
   ...settings
 }: Settings) {
-  return { ...settings, ...keepAll };
+  return { ...settings, ...unlimitedRetention };
 }
 
 /** Removes an incomplete restore. If the removal fails, a node refuses the directory. */

@@ -6,7 +6,11 @@
  */
 import type { Entry } from "../raft/index.js";
 import { decodeEntry } from "../replica/entry-frame.js";
-import { checkCovered, checkFollows, isOvertaken } from "../storage/checkpoint/checkpoint-check.js";
+import {
+  checkCovered,
+  checkFollows,
+  isReplacedBySnapshot,
+} from "../storage/checkpoint/checkpoint-check.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../storage/damage.js";
 import { readWholeFile } from "../storage/disk/disk.js";
@@ -36,7 +40,7 @@ export function logEnd({ places, coveredIndex }: FoundLog, checkpoint: Checkpoin
   const { appliedIndex, appliedTerm } = checkpoint;
   checkCovered(coveredIndex, checkpoint);
   checkFollows(places, checkpoint);
-  if (places.isEmpty || isOvertaken(places, checkpoint)) {
+  if (places.isEmpty || isReplacedBySnapshot(places, checkpoint)) {
     return { index: appliedIndex, term: appliedTerm };
   }
   return { index: places.lastIndex, term: places.at(places.lastIndex)?.term ?? 0 };

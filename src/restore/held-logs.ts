@@ -16,7 +16,7 @@ import { EntryError, kindNameOf } from "../storage/entry-error.js";
 import { frameBytes, frameKinds, hasRecords, readHeader } from "../storage/frame.js";
 
 /** How far a log reaches on one node. */
-export interface Reach {
+export interface LogExtent {
   readonly startOffset: number;
   /** The offset after the last record that was certainly committed. */
   readonly endOffset: number;
@@ -27,7 +27,7 @@ export interface Reach {
   readonly endOffsetMax: number;
 }
 
-export interface NamedReach extends Reach {
+export interface NamedLogExtent extends LogExtent {
   readonly name: string;
   readonly id: number;
 }
@@ -36,7 +36,7 @@ export interface NamedReach extends Reach {
 const eventBytesMax = 2048;
 const newLog: LogState = { segments: [], startOffset: 0, endOffset: 0 };
 
-export class HeldLogs {
+export class LogExtents {
   readonly #table: LogTable;
   /** By number. */
   readonly #states: Map<number, LogState>;
@@ -124,12 +124,12 @@ export class HeldLogs {
     this.#frameBytes += frameBytes(0, bytes);
   }
 
-  get default(): Reach {
+  get default(): LogExtent {
     return this.#reachOf(0);
   }
 
   /** The named logs that exist after the last entry, by rising number. */
-  get named(): NamedReach[] {
+  get named(): NamedLogExtent[] {
     return Array.from(this.#table.rows(), ({ name, log }) => ({
       name,
       id: log,
@@ -137,7 +137,7 @@ export class HeldLogs {
     }));
   }
 
-  #reachOf(log: number): Reach {
+  #reachOf(log: number): LogExtent {
     const saved = this.#states.get(log) ?? newLog;
     const startOffset = this.#starts.get(log) ?? saved.startOffset;
     const endOffsetMax = saved.endOffset + (this.#added.get(log) ?? 0);

@@ -13,7 +13,7 @@ import { inheritCleaning } from "../machine/cleaning-table.js";
 import { inheritCursors } from "../machine/cursor-table.js";
 import { inheritGroups } from "../machine/group-table.js";
 import { highest } from "../machine/heir.js";
-import type { Inherit, Inherited, Skip } from "../machine/heir.js";
+import type { AdvanceCounters, Inherit, Inherited } from "../machine/heir.js";
 import { inheritQueues } from "../machine/queues/queue-table.js";
 import { inheritSchedules } from "../machine/schedule-table.js";
 import type { TableName } from "../machine/table.js";
@@ -51,8 +51,12 @@ const rules: Readonly<Record<TableName, Inherit>> = {
  * The state as each table hands it on. Existing logs keep their numbers. It has the newest disk
  * format, which is safe because the new cluster has only one member.
  */
-export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: number): Checkpoint {
-  const skip: Skip = {
+export function withAdvancedCounters(
+  checkpoint: Checkpoint,
+  random: Random,
+  wallMs: number,
+): Checkpoint {
+  const skip: AdvanceCounters = {
     number: (counter) => {
       const number = counter + skipMin + randomInteger(random, skipRandomMax);
       assert(number < numberMax, "a new cluster has numbers left for logs and cursors");

@@ -50,8 +50,8 @@ import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 import { UsageError } from "../common/usage-error.js";
 import { keepRaftFiles, keptDirectoryOf, whyNotBefore } from "./dropped-entries.js";
 import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./held-entries.js";
-import { HeldLogs } from "./held-logs.js";
-import { withNewNumbers } from "./new-numbers.js";
+import { LogExtents } from "./held-logs.js";
+import { withAdvancedCounters } from "./new-numbers.js";
 import { createRaftLog, spareBytes } from "./offline-logs.js";
 import { replayed } from "./replay.js";
 
@@ -135,7 +135,7 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
       clusterId,
       formerClusterId: clusterOf(state, identity),
     };
-    const next = withNewNumbers(applied, random, clock.wallNow());
+    const next = withAdvancedCounters(applied, random, clock.wallNow());
     const keptDirectory = keptDirectoryOf(state.clusterId);
     if (keepsFiles) await keepRaftFiles(disk, keptDirectory);
     await checkpoints.save(next);
@@ -210,7 +210,7 @@ async function checkRoom(
   found: FoundLog,
   checkpoint: Checkpoint,
 ): Promise<void> {
-  const logs = new HeldLogs(checkpoint);
+  const logs = new LogExtents(checkpoint);
   for await (const entry of entriesAfter(disk, found, checkpoint, beforeEntry)) logs.note(entry);
   const copyBytes = keepsFiles ? await spaceOf(disk, raftLogDefaults.directory) : 0;
   const needed = spareBytes + logs.neededBytes + copyBytes;

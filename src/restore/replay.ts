@@ -19,13 +19,13 @@ import type { SegmentId } from "../storage/commit-log/segment.js";
 import type { Disk } from "../storage/disk/disk.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
 import { Failing, syncBytes } from "./offline-logs.js";
-import type { RestoreRoom } from "./restore-room.js";
+import type { RestoreSpace } from "./restore-room.js";
 
 export interface ReplayParts {
   readonly disk: Disk;
   readonly clock: Clock;
   /** Only for a restore, which deletes files as early as it can to stay within this room. */
-  readonly room?: RestoreRoom;
+  readonly room?: RestoreSpace;
   /** True if a restore keeps the files of the segments that the entries evict. */
   readonly isLocal?: boolean | undefined;
   /** True if some segments lack their bytes. A rewrite of those then leaves no file. */
@@ -66,7 +66,7 @@ export async function replayed(
 
 /** The methods throw an EntryError, a DamageError, a DiskError, or ProglogError `disk-full`. */
 export class Replay {
-  readonly #room: RestoreRoom | undefined;
+  readonly #room: RestoreSpace | undefined;
   readonly #isLocal: boolean;
   readonly #logs: CommitLogs;
   readonly #failing: Failing;

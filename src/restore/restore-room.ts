@@ -6,7 +6,7 @@
 import { ProglogError } from "../common/errors.js";
 import { spareBytes } from "./offline-logs.js";
 
-export class RestoreRoom {
+export class RestoreSpace {
   readonly #freeBytes: number;
   readonly #otherBytes: number;
 

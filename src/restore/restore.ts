@@ -27,15 +27,21 @@ import { readIdentity } from "../storage/identity.js";
 import { findRaftLog } from "../storage/raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 import { UsageError } from "../common/usage-error.js";
-import { foundCluster, founded, keepAll, keepingAll, whileLocked } from "./founding.js";
-import type { FoundingParts, RestoredIds } from "./founding.js";
-import { replacing, withNewNumbers } from "./new-numbers.js";
+import {
+  bootstrapCluster,
+  bootstrapState,
+  unlimitedRetention,
+  whileLocked,
+  withUnlimitedRetention,
+} from "./founding.js";
+import type { BootstrapParts, RestoredIds } from "./founding.js";
+import { replacing, withAdvancedCounters } from "./new-numbers.js";
 import { restoredTerm } from "./offline-logs.js";
-import { RestoreRoom } from "./restore-room.js";
+import { RestoreSpace } from "./restore-room.js";
 import { writeCluster, writeLog } from "./restore-writing.js";
 import type { RestoreWriting } from "./restore-writing.js";
 
-export interface RestoreParts extends FoundingParts {
+export interface RestoreParts extends BootstrapParts {
   /** A backup that was just opened. */
   readonly backup: BackupReader;
   /** The size of the backup, if it is known. */
@@ -79,13 +85,13 @@ function wantedLog({ backup, logName, keepsRetention }: RestoreParts): SavedLog 
     if (logName === undefined) return undefined;
     throw new UsageError("This is a backup of a whole cluster; restore it without --log.");
   }
-  const saved: SavedLog = backup.contents.log ?? { name: defaultLogName, ...keepAll };
+  const saved: SavedLog = backup.contents.log ?? { name: defaultLogName, ...unlimitedRetention };
   const name = logName ?? saved.name;
   if (topicOf(name) !== name) {
     throw new UsageError(`${name} is a partition of a topic; choose a name without ~ with --log.`);
   }
   checkName(name);
-  return { ...(keepsRetention === false ? keepingAll(saved) : saved), name };
+  return { ...(keepsRetention === false ? withUnlimitedRetention(saved) : saved), name };
 }
 
 type Written = Omit<Restored, "logName">;
@@ -98,10 +104,10 @@ async function found(
 ): Promise<Written> {
   const { backup, backupBytes = 0, random, segmentBytes } = parts;
   const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
-  const copy = founded(parts, ids, { ...saved, segmentBytes });
+  const copy = bootstrapState(parts, ids, { ...saved, segmentBytes });
   const start = replacing(copy, replacedIdOf(parts), saved);
   const bytes = Math.max(backupBytes, bytesIn(allSegments(start)));
-  return foundCluster(parts, { ids, bytes }, async (room) => {
+  return bootstrapCluster(parts, { ids, bytes }, async (room) => {
     const writing = writingOf(parts, room);
     if (log === undefined) await writeCluster(writing, start);
     const checkpoint = log === undefined ? start : await writeLog(writing, start, log);
@@ -113,7 +119,7 @@ function replacedIdOf({ replacesSource, backup }: RestoreParts): string | undefi
   return replacesSource === true ? backup.origin.clusterId : undefined;
 }
 
-function writingOf(parts: RestoreParts, room: RestoreRoom): RestoreWriting {
+function writingOf(parts: RestoreParts, room: RestoreSpace): RestoreWriting {
   const { disk, clock, backup, signal, onProgress } = parts;
   const beforeWrite = (): void => {
     room.check(backup.bytes);
@@ -141,7 +147,7 @@ async function addLog(parts: RestoreParts, log: SavedLog): Promise<Written> {
     const start =
       (saved.format ?? 0) >= formatFor.uniqueSchedules
         ? { ...saved, format: formatVersionMax }
-        : withNewNumbers(saved, random, clock.wallNow());
+        : withAdvancedCounters(saved, random, clock.wallNow());
     const written = await writeAdded(parts, replacing(start, replacedIdOf(parts), start), log);
     await checkpoints.save(written.checkpoint);
     return { ...ids, ...written };
@@ -156,7 +162,7 @@ async function writeAdded(
   log: SavedLog,
 ): Promise<Pick<Restored, "backup" | "checkpoint">> {
   try {
-    const room = new RestoreRoom(await parts.disk.freeBytes(), parts.raftLogFileBytes);
+    const room = new RestoreSpace(await parts.disk.freeBytes(), parts.raftLogFileBytes);
     room.check(parts.backupBytes ?? 0);
     const checkpoint = await writeLog(writingOf(parts, room), start, log);
     return { checkpoint, backup: await parts.backup.finish() };

@@ -20,15 +20,15 @@ import type { Fault, Inspection } from "../storage/inspect/inspect-report.js";
 import { allDropped, noneDropped, noteDropped } from "./dropped-entries.js";
 import type { DroppedEntries } from "./dropped-entries.js";
 import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./held-entries.js";
-import { HeldLogs } from "./held-logs.js";
-import type { NamedReach, Reach } from "./held-logs.js";
-import { tryEntries } from "./trial.js";
+import { LogExtents } from "./held-logs.js";
+import type { LogExtent, NamedLogExtent } from "./held-logs.js";
+import { dryRunEntries } from "./trial.js";
 
 /**
  * The content of one data directory, as in the JSON of `recover --dry-run`. Its own offsets are
  * those of the default log.
  */
-export interface Survey extends Reach {
+export interface NodeReport extends LogExtent {
   /** The path of the directory. */
   readonly directory: string;
   readonly nodeId: string;
@@ -43,7 +43,7 @@ export interface Survey extends Reach {
   /** The highest index that was certainly committed. Later entries may have been, too. */
   readonly commitIndex: number;
   /** The named logs. Missing in a report of a release before 0.3.0. */
-  readonly logs?: readonly NamedReach[];
+  readonly logs?: readonly NamedLogExtent[];
   readonly voters: readonly Member[];
   readonly learners: readonly Member[];
   readonly damage: readonly Fault[];
@@ -59,7 +59,7 @@ export interface Survey extends Reach {
   readonly stranded?: DroppedEntries | undefined;
 }
 
-export interface SurveyParts {
+export interface NodeReportParts {
   readonly disk: Disk;
   readonly clock: Clock;
   /** As for a recovery. */
@@ -71,11 +71,11 @@ export interface SurveyParts {
  *
  * @returns undefined if the directory has no identity, or if its identity can't be read.
  */
-export async function surveyOf(
+export async function nodeReportOf(
   directory: string,
-  { disk, clock, beforeEntry = Infinity }: SurveyParts,
+  { disk, clock, beforeEntry = Infinity }: NodeReportParts,
   { held, faults }: Inspection,
-): Promise<Survey | undefined> {
+): Promise<NodeReport | undefined> {
   const { identity } = held;
   if (identity === undefined) return undefined;
   const checkpoint = held.checkpoint ?? emptyCheckpoint;
@@ -83,11 +83,11 @@ export async function surveyOf(
   const raft = held.raft ?? (await salvageAfter(disk, checkpoint)).found;
   const { appliedIndex: commitIndex, appliedTerm } = checkpoint;
   let end = { index: commitIndex, term: appliedTerm };
-  const logs = new HeldLogs(checkpoint);
+  const logs = new LogExtents(checkpoint);
   const damage = [...faults];
   let configuration = parseConfiguration(checkpoint.configuration);
   const kept = entriesAfter(disk, raft, checkpoint, beforeEntry);
-  const trial = await tryEntries({ disk, clock }, checkpoint, kept);
+  const trial = await dryRunEntries({ disk, clock }, checkpoint, kept);
   if (trial.kind === "applied") logs.trimAs(trial.state);
   let badEntry = trial.kind === "bad-entry" ? trial.entry : undefined;
   let dropped: DroppedEntries | undefined;
@@ -131,14 +131,14 @@ export async function surveyOf(
   };
 }
 
-async function outvotedOf(directory: OwnDirectory): Promise<Pick<Survey, "isOutvoted">> {
+async function outvotedOf(directory: OwnDirectory): Promise<Pick<NodeReport, "isOutvoted">> {
   return (await loadOutvoted(directory)) === undefined ? {} : { isOutvoted: true };
 }
 
 function placeIn(
   { voters, learners }: Configuration,
   nodeId: string,
-): Pick<Survey, "name" | "role"> {
+): Pick<NodeReport, "name" | "role"> {
   const voter = voters.find(({ id }) => id === nodeId);
   if (voter !== undefined) return { name: voter.name, role: "voter" };
   const learner = learners.find(({ id }) => id === nodeId);
@@ -150,9 +150,9 @@ function placeIn(
 /** The comparison of several directories. */
 export interface Comparison {
   /** The most complete Raft log first. Among equal ones, damaged and outvoted nodes come last. */
-  readonly order: readonly Survey[];
+  readonly order: readonly NodeReport[];
   /** The directory to recover; undefined if none was surveyed. */
-  readonly best: Survey | undefined;
+  readonly best: NodeReport | undefined;
   /** Voters that weren't surveyed. */
   readonly missing: readonly Member[];
   /** True if the best directory certainly has every acknowledged record. */
@@ -167,7 +167,7 @@ export interface Comparison {
  * If fewer than half of the named voters are missing, every quorum includes a surveyed voter, so
  * the best directory has the record.
  */
-export function compare(surveys: readonly Survey[]): Comparison {
+export function compare(surveys: readonly NodeReport[]): Comparison {
   const order = [...surveys].sort(
     (a, b) =>
       b.lastTerm - a.lastTerm ||
@@ -186,13 +186,13 @@ export function compare(surveys: readonly Survey[]): Comparison {
 }
 
 /** True if the first log is more complete than the second, in the order of Raft's elections. */
-export function isFurther(one: Survey, than: Survey): boolean {
+export function isFurther(one: NodeReport, than: NodeReport): boolean {
   const { lastTerm, lastIndex } = than;
   return one.lastTerm > lastTerm || (one.lastTerm === lastTerm && one.lastIndex > lastIndex);
 }
 
 /** Reads a report from another machine. @returns undefined if the text isn't a report. */
-export function parseSurveys(text: string): Survey[] | undefined {
+export function parseNodeReports(text: string): NodeReport[] | undefined {
   let value: unknown;
   try {
     value = parseJson(text);
@@ -207,7 +207,7 @@ export function parseSurveys(text: string): Survey[] | undefined {
 const countFields = ["term", "lastIndex", "lastTerm", "commitIndex", "endOffset", "endOffsetMax"];
 const listFields = ["voters", "learners", "damage"];
 
-function isSurvey(value: unknown): value is Survey {
+function isSurvey(value: unknown): value is NodeReport {
   if (typeof value !== "object" || value === null) return false;
   const survey = value as Record<string, unknown>;
   const hasCounts = countFields.every((field) => Number.isSafeInteger(survey[field]));
@@ -217,7 +217,7 @@ function isSurvey(value: unknown): value is Survey {
   return hasCounts && hasLists && hasLogs && typeof nodeId === "string";
 }
 
-function isNamedReach(value: unknown): value is NamedReach {
+function isNamedReach(value: unknown): value is NamedLogExtent {
   if (typeof value !== "object" || value === null) return false;
   const { name, startOffset, endOffset, endOffsetMax } = value as Record<string, unknown>;
   const offsets = [startOffset, endOffset, endOffsetMax];

@@ -25,12 +25,12 @@ import type {
   Member as WireMember,
 } from "../gen/cluster/v1/cluster.js";
 import type { Member } from "../raft/message.js";
-import type { Introduction } from "../replica/transport.js";
+import type { NodeInfo } from "../replica/transport.js";
 import type { ClusterProposal, ClusterService } from "../service/api.js";
 import type { ClusterBackups } from "../service/logs/cluster-backups.js";
 import { requireAddress } from "../wire/addresses.js";
 import { addMethods } from "./operations.js";
-import { tolerant } from "./server/call-gate.js";
+import { withLenientDecoding } from "./server/call-gate.js";
 import type { CallGate } from "./server/call-gate.js";
 
 /** Maximum number of characters in a field of a member. */
@@ -38,7 +38,7 @@ const textLengthMax = 512;
 /** Maximum number of new nodes that a node may list when a cluster is formed. */
 const viewCountMax = 64;
 
-export function memberToWire(member: Introduction): WireMember {
+export function memberToWire(member: NodeInfo): WireMember {
   const { id, name, rpcAddr, httpAddr, tags, format } = member;
   return { id, name, rpcAddr, httpAddr, tags: { ...tags }, format };
 }
@@ -49,7 +49,7 @@ export function memberToWire(member: Introduction): WireMember {
  *
  * @throws ProglogError `invalid-request` if the member is missing or lacks its id or rpc address.
  */
-export function memberFromWire(wire: WireMember | undefined): Introduction {
+export function memberFromWire(wire: WireMember | undefined): NodeInfo {
   if (wire === undefined) throw new ProglogError("invalid-request", "The member is missing.");
   const { id, name, rpcAddr, httpAddr, format = 0 } = wire;
   if (id === "") throw new ProglogError("invalid-request", "member.id is missing.");
@@ -105,7 +105,7 @@ export function addClusterService(
   gate: CallGate,
   backups?: ClusterBackups,
 ): void {
-  addMethods(server, tolerant(ClusterServiceService), {
+  addMethods(server, withLenientDecoding(ClusterServiceService), {
     ...(backups !== undefined && backupHandler(backups, gate)),
     identify: gate.unary(async (_: IdentifyRequest): Promise<IdentifyResponse> => {
       const { clusterId, member } = cluster.identify();

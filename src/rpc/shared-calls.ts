@@ -11,9 +11,9 @@ import { Metadata } from "@grpc/grpc-js";
 import { CallAbort } from "../common/abort.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import { FewMap } from "../common/few.js";
+import { SmallMap } from "../common/few.js";
 import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
-import type { Visit } from "../security/visit.js";
+import type { AuthContext } from "../security/visit.js";
 import { decodeCalls, encodeAnswer, joined, noBytes, sharedMax } from "../wire/calls-codec.js";
 import type { AnswerItem, CallItem } from "../wire/calls-codec.js";
 import { serveDirectly } from "../wire/link/direct.js";
@@ -54,9 +54,9 @@ export class CallsStream {
   readonly #context: CallContext;
   readonly #parts: SharedCallsParts;
   /** For each call that runs: a function that ends it early. */
-  readonly #running = new FewMap<number, () => void>();
+  readonly #running = new SmallMap<number, () => void>();
   /** The answers that aren't written yet, by id. */
-  readonly #answers = new FewMap<number, AnswerItem>();
+  readonly #answers = new SmallMap<number, AnswerItem>();
   #isWriting = false;
   /** Set when the stream starts no more calls. */
   #stopped: { readonly error?: unknown } | undefined;
@@ -120,7 +120,7 @@ export class CallsStream {
     else this.#start(item, method, visit);
   }
 
-  #start(item: CallItem, method: ServedMethod, visit: Visit): void {
+  #start(item: CallItem, method: ServedMethod, visit: AuthContext): void {
     const { path, handle, sharedBytesMax = Infinity } = method;
     const { gate, clock } = this.#parts;
     const { id, request, isForwarded } = item;

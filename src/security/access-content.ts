@@ -5,7 +5,7 @@
  * belongs.
  */
 import { ProglogError } from "../common/errors.js";
-import { flawOfPattern } from "./key-scope.js";
+import { patternProblem } from "./key-scope.js";
 import { isLogList } from "./log-scope.js";
 import { rights } from "./rights.js";
 import type { Right } from "./rights.js";
@@ -166,7 +166,7 @@ function keysOf(keys: unknown, where: string): readonly string[] | undefined {
   if (!Array.isArray(keys) || keys.length > keyCountMax || !keys.every(isText)) {
     throw invalid(`needs a list of at most ${keyCountMax} quoted strings for "keys" in ${where}`);
   }
-  const flaw = keys.map(flawOfPattern).find(isText);
+  const flaw = keys.map(patternProblem).find(isText);
   if (flaw !== undefined) throw invalid(`has a key in ${where} with ${flaw}`);
   return keys;
 }

@@ -7,10 +7,10 @@
 import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";
 import { invalid } from "./access-content.js";
-import { Pass } from "./pass.js";
-import type { Proof, SignedToken } from "./pass.js";
+import { Permissions } from "./pass.js";
+import type { Credentials, SignedToken } from "./pass.js";
 import { Rules } from "./rules.js";
-import type { AccessTerms } from "./rules.js";
+import type { AccessOptions } from "./rules.js";
 
 export { rights } from "./rights.js";
 export type { Right } from "./rights.js";
@@ -44,7 +44,7 @@ export class Access {
   #verifier: Verifier | undefined;
 
   /** @throws The errors of `Rules`. */
-  constructor(content: unknown, terms: AccessTerms = { requiresTls: false }) {
+  constructor(content: unknown, terms: AccessOptions = { requiresTls: false }) {
     this.#rules = new Rules(content, terms);
     this.nodeToken = this.#rules.nodeToken;
   }
@@ -81,7 +81,7 @@ export class Access {
   }
 
   /** Finds out what a caller may do. Only a new JWT takes time. It never throws or rejects. */
-  passOf(proof: Proof): Pass | Promise<Pass> {
+  passOf(proof: Credentials): Permissions | Promise<Permissions> {
     const { token, caller } = proof;
     const [rules, verifier] = [this.#rules, this.#verifier];
     // Tokens in the file may have dots too.
@@ -100,9 +100,10 @@ export class Access {
   }
 
   /** With `enforce: false`, a JWT is checked only for the audit trail. */
-  #passBy(proof: Proof, refusal?: ProglogError): Pass {
+  #passBy(proof: Credentials, refusal?: ProglogError): Permissions {
     const rules = this.#rules;
-    const pass = refusal === undefined ? (rules.trial ?? rules).passOf(proof) : new Pass(refusal);
+    const pass =
+      refusal === undefined ? (rules.trial ?? rules).passOf(proof) : new Permissions(refusal);
     if (rules.trial === undefined) return pass;
     return rules.passOf({ ...proof, signed: undefined, trial: pass });
   }

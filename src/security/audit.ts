@@ -9,14 +9,14 @@ import type { In, Name } from "../common/api/operations.js";
 import type { Clock, Timer } from "../common/clock.js";
 
 /** What a call does, and to what. */
-export interface Deed {
+export interface AuditEvent {
   readonly operation: string;
   readonly log?: string | undefined;
   /** The name of a cursor, queue, schedule or group, or the id or address of a member. */
   readonly name?: string | undefined;
 }
 
-export interface Doer {
+export interface Principal {
   readonly caller: string | null;
   readonly address: string;
   readonly protocol: "http" | "grpc" | "kafka";
@@ -27,7 +27,7 @@ interface AuditLogger {
 }
 
 /** Starts the result of a call that only `enforce: false` has let through. */
-export const trialPrefix = "would-be-";
+export const unenforcedPrefix = "would-be-";
 const repeatMs = 60_000;
 const recentMax = 10_000;
 const refusalsPerSecondMax = 10;
@@ -53,12 +53,12 @@ export class Audit {
    * @param result `ok`, `unknown`, `revoked` or an error's code.
    * @param series Equal lines of one series are written once a minute.
    */
-  note(doer: Doer, deed: Deed, result: string, series?: string): void {
+  note(doer: Principal, deed: AuditEvent, result: string, series?: string): void {
     const [log, name] = [deed.log, deed.name].map((text) => text?.slice(0, nameLengthMax) ?? null);
     const line = { ...doer, operation: deed.operation, log, name, result };
     const id = series === undefined ? undefined : JSON.stringify([series, line]);
     if (id !== undefined && this.#isRecent(id)) return;
-    if (isRefusal(result) || result.startsWith(trialPrefix)) {
+    if (isRefusal(result) || result.startsWith(unenforcedPrefix)) {
       this.#second ??= this.#clock.setTimer(1000, () => this.flush());
       if (++this.#refusalCount > refusalsPerSecondMax) return;
     }
@@ -104,7 +104,7 @@ function isCommit(request: CursorRequest): boolean {
   return request.from !== undefined || (request.epoch ?? 0) > 0;
 }
 
-export function deedOf(operation: Name, request: object): Deed {
+export function auditEventOf(operation: Name, request: object): AuditEvent {
   const text = (field: string): string | undefined => {
     const value: unknown = Reflect.get(request, field);
     return typeof value === "string" ? value : undefined;

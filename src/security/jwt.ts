@@ -8,7 +8,7 @@ import type { JSONWebKeySet, JWTVerifyGetKey, JWTVerifyOptions } from "jose";
 type Claims = Readonly<Record<string, unknown>>;
 
 /** What is wrong with a token. With `mayBeNewKey`, newer keys could help. */
-export interface Flaw {
+export interface TokenProblem {
   readonly text: string;
   readonly mayBeNewKey?: true;
   /** True unless the token names a key of the set. */
@@ -16,7 +16,7 @@ export interface Flaw {
 }
 
 /** Checks a token's signature, and that it has an end. Its times are checked at each use. */
-export type Check = (token: string) => Promise<Flaw | undefined>;
+export type Check = (token: string) => Promise<TokenProblem | undefined>;
 
 /** Bounds the work for a token that fits several keys. */
 const triedKeysMax = 8;

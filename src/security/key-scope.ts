@@ -21,7 +21,7 @@ export function rangeOf(pattern: string): KeyRange {
 }
 
 /** Why an entry can't have this pattern, if it can't. */
-export function flawOfPattern(pattern: string): string | undefined {
+export function patternProblem(pattern: string): string | undefined {
   if (/[{}]/.test(pattern.replaceAll(placeholders, ""))) {
     return "a brace that isn't part of a placeholder such as {sub}";
   }

@@ -47,7 +47,9 @@ export class LogScope {
   }
 
   has(log: string): boolean {
-    return this.isWhole || this.#users.some(({ logs = [] }) => logs.some((one) => fits(log, one)));
+    return (
+      this.isWhole || this.#users.some(({ logs = [] }) => logs.some((one) => matchesLog(log, one)))
+    );
   }
 
   /** True if this scope has every log of the other one. */
@@ -81,7 +83,7 @@ export class LogScope {
 export const everyLog = new LogScope([{ shown: "The caller" }]);
 
 /** True if the log or its topic has this name, or starts with this prefix followed by `*`. */
-export function fits(log: string, pattern: string): boolean {
+export function matchesLog(log: string, pattern: string): boolean {
   return pattern.endsWith("*") ? log.startsWith(pattern.slice(0, -1)) : topicOf(log) === pattern;
 }
 
@@ -103,5 +105,5 @@ export function commonLogs(some: LogUser["logs"], others: LogUser["logs"]): LogU
 }
 
 function isWithin(pattern: string, patterns: readonly string[]): boolean {
-  return patterns.some((wider) => fits(pattern, wider));
+  return patterns.some((wider) => matchesLog(pattern, wider));
 }

@@ -12,7 +12,7 @@ import { includes, rights } from "./rights.js";
 import type { Right } from "./rights.js";
 
 /** The owner of a token or a certificate, and the owner's right. */
-export interface Holder extends LogUser {
+export interface Grant extends LogUser {
   /** For the audit trail. */
   readonly name: string | null;
   readonly right: Right;
@@ -44,13 +44,13 @@ export interface SignedToken {
 }
 
 /** What a caller has shown. */
-export interface Proof {
+export interface Credentials {
   readonly caller: Caller;
   readonly token: string | undefined;
   readonly signed?: SignedToken | undefined;
-  /** The log of a call that holds its caller to `Pass.keys`. */
+  /** The log of a call that holds its caller to `Permissions.keys`. */
   readonly keyedLog?: string | undefined;
-  readonly trial?: Pass | undefined;
+  readonly trial?: Permissions | undefined;
 }
 
 const may: Readonly<Record<Right, string>> = {
@@ -62,21 +62,21 @@ const may: Readonly<Record<Right, string>> = {
 
 const keysOnly = "may only read and follow the records of its keys, over HTTP";
 
-export class Pass {
+export class Permissions {
   readonly signed: SignedToken | undefined;
   /** Why the caller has no right at all, if that is so. */
   readonly refusal: ProglogError | undefined;
   /** The keys that the caller may read in the call's `keyedLog`. */
   readonly keys: KeyScope;
   /** With `enforce: false`, the pass that the caller would have without it. It gives no right. */
-  readonly trial: Pass | undefined;
+  readonly trial: Permissions | undefined;
   readonly #isByKey: boolean;
   /** The highest right comes first. */
-  readonly #holders: readonly Holder[];
+  readonly #holders: readonly Grant[];
 
   constructor(
-    found: readonly Holder[] | ProglogError,
-    { signed, keyedLog, trial }: Partial<Proof> = {},
+    found: readonly Grant[] | ProglogError,
+    { signed, keyedLog, trial }: Partial<Credentials> = {},
   ) {
     this.signed = signed;
     this.trial = trial;
@@ -91,7 +91,7 @@ export class Pass {
 
   /** True if the token has the claim `proglog`, or all of the caller's entries have keys. */
   get isNarrowed(): boolean {
-    return this.signed?.narrowing !== undefined || areKeyed(this.#holders);
+    return this.signed?.narrowing !== undefined || areKeyScoped(this.#holders);
   }
 
   /** The names of the caller's entries, and a JWT's subject. Null if the caller is unknown. */
@@ -137,15 +137,15 @@ export class Pass {
 }
 
 /** True if there are holders, and each is limited to some keys. */
-export function areKeyed(holders: readonly Holder[]): boolean {
+export function areKeyScoped(holders: readonly Grant[]): boolean {
   return holders.length > 0 && holders.every(({ keys }) => keys !== undefined);
 }
 
-function keysIn(log: string, holders: readonly Holder[]): KeyScope {
+function keysIn(log: string, holders: readonly Grant[]): KeyScope {
   const readers = holders.filter((holder) => new LogScope([holder]).has(log));
   if (readers.some(({ keys }) => keys === undefined)) return undefined;
   return readers.flatMap(({ keys = [] }) => keys);
 }
 
 /** Every caller, if neither a token nor a certificate is required. */
-export const anyone: Holder = { name: null, shown: "The caller", right: "node" };
+export const anonymousGrant: Grant = { name: null, shown: "The caller", right: "node" };

@@ -15,13 +15,13 @@ import { invalid, isFields, isText, readContent } from "./access-content.js";
 import type { Entry, IssuerEntry } from "./access-content.js";
 import { commonKeys, rangeOf, rangesFor } from "./key-scope.js";
 import { commonLogs } from "./log-scope.js";
-import { anyone, areKeyed, Pass } from "./pass.js";
-import type { Holder, Proof, SignedToken } from "./pass.js";
+import { anonymousGrant, areKeyScoped, Permissions } from "./pass.js";
+import type { Credentials, Grant, SignedToken } from "./pass.js";
 import { includes } from "./rights.js";
 import type { Right } from "./rights.js";
 
 /** What callers must prove. */
-export interface AccessTerms {
+export interface AccessOptions {
   /**
    * True: callers must use TLS, and without an access file they need a certificate that the
    * cluster's authority signed.
@@ -44,22 +44,22 @@ export class Rules {
    * The owner of each token, by the token's hash. With hashes, the time that a look-up takes
    * doesn't reveal anything about existing tokens.
    */
-  readonly #byToken = new Map<string, Holder>();
+  readonly #byToken = new Map<string, Grant>();
   readonly #byCertificate: readonly Entry[];
   /**
    * Caches the owner of each certificate that callers have presented, because the search is slow.
    */
-  readonly #certified = new WeakMap<X509Certificate, Holder | undefined>();
+  readonly #certified = new WeakMap<X509Certificate, Grant | undefined>();
   readonly #byIssuer: readonly Entry[];
   /** The same for JWTs. */
-  readonly #claimed = new WeakMap<SignedToken, readonly Holder[]>();
+  readonly #claimed = new WeakMap<SignedToken, readonly Grant[]>();
 
   /**
    * @param content The parsed access file: `{tokens: [{name, right, token}, …]}`. `undefined`
    *   without a file.
    * @throws ProglogError `invalid-request` that says what is wrong, but never quotes a token.
    */
-  constructor(content: unknown, { requiresTls }: AccessTerms) {
+  constructor(content: unknown, { requiresTls }: AccessOptions) {
     const { enforce, entries, issuers } = readContent(content);
     this.requiresTls = requiresTls;
     this.isEnforced = enforce;
@@ -82,25 +82,25 @@ export class Rules {
     }
   }
 
-  passOf(proof: Proof): Pass {
+  passOf(proof: Credentials): Permissions {
     const { token, caller, signed } = proof;
     const refusal = this.refusalOf(caller) ?? signed?.untimely();
-    if (refusal !== undefined) return new Pass(refusal, proof);
+    if (refusal !== undefined) return new Permissions(refusal, proof);
     const own =
       signed === undefined ? [this.holderOf(token) ?? []].flat() : this.#holdersFor(signed);
-    const isNarrowed = this.isEnforced && (signed?.narrowing !== undefined || areKeyed(own));
+    const isNarrowed = this.isEnforced && (signed?.narrowing !== undefined || areKeyScoped(own));
     const holders = [
       ...own,
       // The certificate may be that of a proxy, and must not undo the narrowing.
       isNarrowed ? undefined : this.#certifiedHolder(caller),
-      this.isEnforced || this.requiresTls ? undefined : anyone,
+      this.isEnforced || this.requiresTls ? undefined : anonymousGrant,
     ].filter((holder) => holder !== undefined);
-    if (holders.length > 0) return new Pass(holders, proof);
+    if (holders.length > 0) return new Permissions(holders, proof);
     const detail =
       signed === undefined
         ? this.#missing(token, caller)
         : "No entry of this node's access file matches the token's claims.";
-    return new Pass(new ProglogError("unauthenticated", detail), proof);
+    return new Permissions(new ProglogError("unauthenticated", detail), proof);
   }
 
   /** What is wrong with the connection of a caller, whatever it asks for. */
@@ -114,15 +114,15 @@ export class Rules {
   }
 
   /** The owner of a token that stands in the file. */
-  holderOf(token: string | undefined): Holder | undefined {
+  holderOf(token: string | undefined): Grant | undefined {
     const holder = token === undefined ? undefined : this.#byToken.get(hashOf(token));
     // With TLS, only a certificate proves that the caller is a node. A stolen token isn't enough.
     return holder?.right === "node" && this.requiresTls ? { ...holder, right: "admin" } : holder;
   }
 
-  #holdersFor(signed: SignedToken): readonly Holder[] {
+  #holdersFor(signed: SignedToken): readonly Grant[] {
     const { right: rightMax = "admin", logs: wanted } = signed.narrowing ?? {};
-    const narrowed = ({ name, right, logs, keys }: Entry): Holder => ({
+    const narrowed = ({ name, right, logs, keys }: Entry): Grant => ({
       name,
       shown: `The token of ${name}`,
       right: includes(right, rightMax) ? rightMax : right,
@@ -136,7 +136,7 @@ export class Rules {
     return holders;
   }
 
-  #certifiedHolder({ certificate }: Caller): Holder | undefined {
+  #certifiedHolder({ certificate }: Caller): Grant | undefined {
     if (certificate === undefined) return undefined;
     if (!this.#certified.has(certificate)) {
       this.#certified.set(certificate, this.#holderNamedIn(certificate));
@@ -144,8 +144,8 @@ export class Rules {
     return this.#certified.get(certificate);
   }
 
-  #holderNamedIn(certificate: X509Certificate): Holder | undefined {
-    const certified = (whose: string, right: Right): Holder => {
+  #holderNamedIn(certificate: X509Certificate): Grant | undefined {
+    const certified = (whose: string, right: Right): Grant => {
       return { name: nameIn(certificate), shown: `The certificate of ${whose}`, right };
     };
     if (isNodeCertificate(certificate)) return certified("a node", "node");

@@ -12,7 +12,7 @@ import type { Verifier } from "./access.js";
 import { IssuerKeys } from "./issuer-keys.js";
 import type { IssuerParts } from "./issuer-keys.js";
 import { claimsIn } from "./jwt.js";
-import type { Check, Flaw } from "./jwt.js";
+import type { Check, TokenProblem } from "./jwt.js";
 import { rangeOf } from "./key-scope.js";
 import { isLogList } from "./log-scope.js";
 import type { Narrowing, SignedToken } from "./pass.js";
@@ -44,7 +44,7 @@ interface Shown {
 /** What one issuer's keys say about a token. `doubt`: the server may lack the token's key. */
 interface Verdict extends Issuer {
   readonly check: Check | undefined;
-  readonly flaw: Flaw | "doubt" | undefined;
+  readonly flaw: TokenProblem | "doubt" | undefined;
 }
 
 export class SignedTokens implements Verifier {
@@ -151,7 +151,7 @@ export class SignedTokens implements Verifier {
     return { ...issuer, check, flaw: isInDoubt ? "doubt" : flaw };
   }
 
-  async #check(token: string, check: Check | undefined): Promise<Flaw | undefined> {
+  async #check(token: string, check: Check | undefined): Promise<TokenProblem | undefined> {
     return this.#checks.run(undefined, async () => check?.(token));
   }
 

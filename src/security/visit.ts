@@ -8,17 +8,17 @@
 import type { In, Name } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
 import type { Access } from "./access.js";
-import { deedOf, isAudited, isRefusal, trialPrefix } from "./audit.js";
-import type { Audit, Deed, Doer } from "./audit.js";
+import { auditEventOf, isAudited, isRefusal, unenforcedPrefix } from "./audit.js";
+import type { Audit, AuditEvent, Principal } from "./audit.js";
 import { keepsKeys } from "./key-scope.js";
 import type { LogScope } from "./log-scope.js";
-import { anyone, Pass } from "./pass.js";
-import type { Proof } from "./pass.js";
+import { anonymousGrant, Permissions } from "./pass.js";
+import type { Credentials } from "./pass.js";
 import type { Right } from "./rights.js";
 import type { Rules } from "./rules.js";
 
 /** What the servers of a process share. */
-export interface Guard {
+export interface AuthServices {
   /** Decides what each caller may do. Without it, anyone may do anything. */
   readonly access?: Access | undefined;
   /** Without it, there is no audit trail. */
@@ -26,32 +26,32 @@ export interface Guard {
 }
 
 /** What a visit depends on. */
-interface Needs {
+interface Requirements {
   /** It can't do without the first one. */
   readonly rights: readonly [Right, ...Right[]];
   /** True if more requests may come. It then also ends if rights grow, to get the new ones. */
   readonly takesRequests?: boolean;
 }
 
-const openPass = new Pass([anyone]);
-const noPass = new Pass(
+const openPass = new Permissions([anonymousGrant]);
+const noPass = new Permissions(
   new ProglogError("unauthenticated", "The caller hasn't been authenticated yet."),
 );
 /** One owner of narrowed tokens may have a tenth of a server's streams, and of its waits. */
 const shareDivisor = 10;
 
-export class Visit {
+export class AuthContext {
   /** What the caller asks for, as far as that is known. */
-  deed: Deed = { operation: "" };
+  deed: AuditEvent = { operation: "" };
   /** Called once, when the caller has lost rights that the visit depends on. */
   onRevoked: ((reason: ProglogError) => void) | undefined;
-  readonly #guard: Guard;
-  readonly #protocol: Doer["protocol"];
+  readonly #guard: AuthServices;
+  readonly #protocol: Principal["protocol"];
   readonly #address: () => string;
-  #pass: Pass;
+  #pass: Permissions;
   /** What the pass was made from. */
-  #basis: { readonly proof: Proof; readonly rules: Rules } | undefined;
-  #needs: Needs | undefined;
+  #basis: { readonly proof: Credentials; readonly rules: Rules } | undefined;
+  #needs: Requirements | undefined;
   #revoked: ProglogError | undefined;
   #share: string | undefined;
   #isOver = false;
@@ -60,14 +60,14 @@ export class Visit {
   /** True once the trail says that this visit would be refused. */
   #hasFailedTrial = false;
 
-  constructor(guard: Guard, protocol: Doer["protocol"], address: () => string) {
+  constructor(guard: AuthServices, protocol: Principal["protocol"], address: () => string) {
     this.#guard = guard;
     this.#protocol = protocol;
     this.#address = address;
     this.#pass = guard.access === undefined ? openPass : noPass;
   }
 
-  get pass(): Pass {
+  get pass(): Permissions {
     return this.#pass;
   }
 
@@ -77,16 +77,16 @@ export class Visit {
   }
 
   /** Finds the caller's pass. @returns A promise, if that takes time. It never rejects. */
-  identify(proof: Proof): Promise<void> | undefined {
+  identify(proof: Credentials): Promise<void> | undefined {
     return this.#find(proof, (pass) => (this.#pass = pass));
   }
 
-  #find(proof: Proof, take: (pass: Pass) => void): Promise<void> | undefined {
+  #find(proof: Credentials, take: (pass: Permissions) => void): Promise<void> | undefined {
     const { access } = this.#guard;
     if (access === undefined) return undefined;
     const basis = (this.#basis = { proof, rules: access.rules });
     const found = access.passOf(proof);
-    if (found instanceof Pass) {
+    if (found instanceof Permissions) {
       take(found);
       return undefined;
     }
@@ -103,19 +103,19 @@ export class Visit {
    *
    * @returns Undefined if the caller must prove again who it is.
    */
-  branch(): Visit | undefined {
+  branch(): AuthContext | undefined {
     this.review();
     // A visit isn't watched while its token is being checked again.
     const isKnown = this.#guard.access?.visits.has(this) ?? true;
     if (!isKnown || this.#revoked !== undefined) return undefined;
-    const visit = new Visit(this.#guard, this.#protocol, this.#address);
+    const visit = new AuthContext(this.#guard, this.#protocol, this.#address);
     visit.#pass = this.#pass;
     visit.#basis = this.#basis;
     return visit;
   }
 
   /** Runs a check of the caller's rights. @throws What the check throws. */
-  check(check: (pass: Pass) => void): void {
+  check(check: (pass: Permissions) => void): void {
     check(this.#pass);
     this.rehearse(check);
   }
@@ -130,7 +130,7 @@ export class Visit {
   }
 
   /** With `enforce: false`, notes the first check that would refuse the visit without it. */
-  rehearse(check: (pass: Pass) => void, deed = this.deed): void {
+  rehearse(check: (pass: Permissions) => void, deed = this.deed): void {
     const { trial } = this.#pass;
     if (trial === undefined || this.#hasFailedTrial) return;
     try {
@@ -138,12 +138,12 @@ export class Visit {
     } catch (error) {
       if (!(error instanceof ProglogError)) throw error;
       this.#hasFailedTrial = isRefusal(error.code);
-      if (this.#hasFailedTrial) this.note(deed, trialPrefix + error.code, "trial");
+      if (this.#hasFailedTrial) this.note(deed, unenforcedPrefix + error.code, "trial");
     }
   }
 
   /** From now on, the visit is revoked if these rights shrink or its token expires. */
-  watch(needs: Needs): void {
+  watch(needs: Requirements): void {
     this.#needs = needs;
     if (!this.#isOver) this.#guard.access?.visits.add(this);
   }
@@ -198,7 +198,7 @@ export class Visit {
 
   /** Runs an operation, and notes it in the audit trail if it belongs there. */
   run<N extends Name, T>(name: N, request: In<N>, work: () => Promise<T>): Promise<T> {
-    this.deed = deedOf(name, request);
+    this.deed = auditEventOf(name, request);
     return isAudited(name, request) ? this.audited(work) : work();
   }
 
@@ -228,19 +228,19 @@ export class Visit {
   }
 
   /** See `Audit.note`. */
-  note(deed: Deed, result: string, series?: string): void {
+  note(deed: AuditEvent, result: string, series?: string): void {
     this.#guard.audit?.note(this.#doer(), deed, result, series);
   }
 
-  #doer(): Doer {
+  #doer(): Principal {
     const caller = this.#pass.trial?.name ?? this.#pass.name;
     return { caller, address: this.#address(), protocol: this.#protocol };
   }
 }
 
 function lossOf(
-  { rights, takesRequests = false }: Needs,
-  { former, next }: Readonly<Record<"former" | "next", Pass>>,
+  { rights, takesRequests = false }: Requirements,
+  { former, next }: Readonly<Record<"former" | "next", Permissions>>,
 ): ProglogError | undefined {
   if (next.find(rights[0]) === undefined) return next.lack(rights[0]);
   const isKept = (right: Right): boolean => {

@@ -7,7 +7,7 @@
  */
 import { logsOfAtomic } from "../common/api/atomic.js";
 import { requireAdded } from "../common/api/cluster-change.js";
-import { ownLevel } from "../common/api/levels.js";
+import { ownApiVersion } from "../common/api/levels.js";
 import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { eventsIn, operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
@@ -16,7 +16,7 @@ import { ProglogError } from "../common/errors.js";
 import type { LeaderHint } from "../common/errors.js";
 import type { Span } from "../observability/tracing.js";
 import { outvoted } from "../replica/refusals.js";
-import { fits } from "../security/log-scope.js";
+import { matchesLog } from "../security/log-scope.js";
 import type { LogScope } from "../security/log-scope.js";
 import type {
   ClusterChanges,
@@ -29,9 +29,9 @@ import type {
 import type { NodeBucket } from "./bucket/node-bucket.js";
 import type { Cleaning } from "./cleaning/cleaning.js";
 import type { CatchUp } from "./cluster/catch-up.js";
-import type { Comparing } from "./comparing/comparing.js";
+import type { ConsistencyCheck } from "./comparing/comparing.js";
 import type { GroupResets } from "./cursors/group-resets.js";
-import type { Groups, Sight } from "./cursors/groups.js";
+import type { Groups, VisibleLogs } from "./cursors/groups.js";
 import type { Damage } from "./damage/damage.js";
 import { notLeaderError } from "./leader.js";
 import { recordsOf } from "./log-sources.js";
@@ -88,7 +88,7 @@ export interface NodeServices extends LogSources {
   readonly schedules: Schedules;
   readonly bucket: Pick<NodeBucket, "report" | "task">;
   readonly cleaning: Cleaning;
-  readonly comparing: Pick<Comparing, "answer">;
+  readonly comparing: Pick<ConsistencyCheck, "answer">;
   readonly damage: Damage;
   readonly sharedOptions: { readonly accessDigest: string };
   readonly tickets: Tickets;
@@ -127,7 +127,7 @@ const nothing = (): undefined => undefined;
 const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
   takeTicket: async ({ tickets }, { log }) =>
-    Promise.resolve({ ticket: tickets.take(log), level: ownLevel }),
+    Promise.resolve({ ticket: tickets.take(log), level: ownApiVersion }),
   async findLog({ catchUp, logs }, { log, confirm }) {
     await catchUp.beforeLookup();
     // If the log is missing, `find` has confirmed that.
@@ -256,15 +256,15 @@ export function checkScope(request: In<Name>, scope: LogScope): void {
 }
 
 function visibleTo({ within }: Listing, scope: LogScope): (log: string) => boolean {
-  return (log) => scope.has(log) && within?.some((pattern) => fits(log, pattern)) !== false;
+  return (log) => scope.has(log) && within?.some((pattern) => matchesLog(log, pattern)) !== false;
 }
 
-function sightOf(request: Listing, scope: LogScope): Sight {
+function sightOf(request: Listing, scope: LogScope): VisibleLogs {
   return { has: visibleTo(request, scope), isWhole: scope.isWhole && request.within === undefined };
 }
 
 /** The request as it is passed on. The next server doesn't know the original caller's logs. */
-export function passedOn<N extends Name>(name: N, request: In<N>, scope: LogScope): In<N> {
+export function forwardedRequest<N extends Name>(name: N, request: In<N>, scope: LogScope): In<N> {
   const { isListing = false } = operations[name];
   return isListing && !scope.isWhole ? { ...request, within: scope.patterns } : request;
 }
@@ -312,7 +312,7 @@ export function nodeCall(
       return services.tickets.inOrder({ name, request, signal }, handle);
     }
     if (isForwarded === true) throw notLeaderError(leader);
-    return sendUnlessOlder(name, passedOn(name, request, scope), async (...asked) =>
+    return sendUnlessOlder(name, forwardedRequest(name, request, scope), async (...asked) =>
       peers.call(leader.rpcAddr, ...asked, { signal, isForwarded: true }),
     );
   };

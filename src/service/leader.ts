@@ -96,7 +96,7 @@ export function whenSettled(replica: Replica, result: unknown, settle: () => voi
  * Returns a change's result, and calls `free` once the change is settled (see `whenSettled`). Until
  * then, the caller counts the change against a limit.
  */
-export async function holdingPlace<T>(
+export async function holdingPermit<T>(
   replica: Replica,
   change: Promise<T>,
   free: () => void,

@@ -20,7 +20,7 @@ import type {
   NodeIdentity,
 } from "./api.js";
 
-export interface PeerTerms {
+export interface PeerRequestOptions {
   readonly signal?: AbortSignal | undefined;
   /** The call is made on behalf of a client, and must not be relayed again. */
   readonly isForwarded?: boolean;
@@ -42,7 +42,7 @@ export interface PeerCalls {
     rpcAddr: string,
     name: N,
     request: In<N>,
-    terms?: PeerTerms,
+    terms?: PeerRequestOptions,
   ): Promise<Out<N>>;
   /**
    * Relays an append to the leader. Appends that wait for more copies than the commit needs share

@@ -29,7 +29,7 @@ const linesMax = 10_000;
 const answersMax = 1000;
 
 /** The changes of one subject. */
-interface Line {
+interface ChangeQueue {
   /** The highest ticket that was accepted. */
   newest: number;
   /** Stands for the change that had this ticket. */
@@ -45,7 +45,7 @@ interface Line {
 }
 
 /** What a leader knows about the tickets of one term. */
-interface Book {
+interface TermTickets {
   /** The start of each ticket. A restored cluster has another id, so its tickets differ too. */
   readonly prefix: string;
   /** The number of the last ticket. */
@@ -53,13 +53,13 @@ interface Book {
   /** The highest ticket that a forgotten subject had. */
   floor: number;
   /** By the hash of the subject, least recently changed first. */
-  readonly lines: Map<string, Line>;
+  readonly lines: Map<string, ChangeQueue>;
   /** The changes that were made or are under way, by ticket and change, oldest first. */
   readonly answers: Map<string, Promise<unknown>>;
 }
 
 /** A call that has reached the leader. */
-interface Asked<N extends Name> {
+interface TicketedChange<N extends Name> {
   readonly name: N;
   readonly request: In<N>;
   /** Aborts when the caller has gone. */
@@ -68,7 +68,7 @@ interface Asked<N extends Name> {
 
 export class Tickets {
   readonly #replica: Replica;
-  #book: Book | undefined;
+  #book: TermTickets | undefined;
 
   constructor(replica: Replica) {
     this.#replica = replica;
@@ -106,7 +106,10 @@ export class Tickets {
    *
    * @throws ProglogError `ticket-outdated`; what `run` throws.
    */
-  async inOrder<N extends Name>(asked: Asked<N>, run: () => Promise<Out<N>>): Promise<Out<N>> {
+  async inOrder<N extends Name>(
+    asked: TicketedChange<N>,
+    run: () => Promise<Out<N>>,
+  ): Promise<Out<N>> {
     const { name, request, signal } = asked;
     const subject = subjectOf(name, request);
     const given = ticketOf(request);
@@ -127,7 +130,11 @@ export class Tickets {
 
   /** Makes a change whose turn has come. */
   async #make<T>(
-    { book, line, signal }: { book: Book; line: Line; signal: AbortSignal | undefined },
+    {
+      book,
+      line,
+      signal,
+    }: { book: TermTickets; line: ChangeQueue; signal: AbortSignal | undefined },
     run: () => Promise<T>,
   ): Promise<T> {
     const replica = this.#replica;
@@ -147,7 +154,7 @@ export class Tickets {
   }
 
   /** @throws ProglogError unless this node leads. */
-  #currentBook(): Book {
+  #currentBook(): TermTickets {
     const { isLeader, term } = this.#replica;
     const { clusterId } = this.#replica.state;
     if (!isLeader) throw noLeaderError(this.#replica);
@@ -166,7 +173,7 @@ function changeOf<N extends Name>(name: N, request: In<N>): string {
 }
 
 /** @throws ProglogError `ticket-outdated` if the ticket isn't one of this book. */
-function numberOf({ prefix, issued }: Book, ticket: string): number {
+function numberOf({ prefix, issued }: TermTickets, ticket: string): number {
   const number = ticket.startsWith(prefix) ? Number.parseInt(ticket.slice(prefix.length), 10) : NaN;
   if (number <= issued) return number;
   throw new ProglogError("ticket-outdated", "The ticket isn't from the current leader.");
@@ -174,10 +181,10 @@ function numberOf({ prefix, issued }: Book, ticket: string): number {
 
 /** Notes the newest ticket of a subject. @throws ProglogError `ticket-outdated` */
 function accept(
-  book: Book,
+  book: TermTickets,
   { subject, change }: { subject: string; change: string },
   number: number,
-): Line {
+): ChangeQueue {
   const key = hash("sha256", subject, "base64");
   const line = book.lines.get(key) ?? newLine(book.floor);
   // A change that has failed may be tried again with its ticket.
@@ -190,12 +197,12 @@ function accept(
   return line;
 }
 
-function newLine(newest: number): Line {
+function newLine(newest: number): ChangeQueue {
   const now = Promise.resolve();
   return { newest, change: "", start: now, end: now, openCount: 0, unsureIndex: 0 };
 }
 
-function forgetOldest(book: Book): void {
+function forgetOldest(book: TermTickets): void {
   for (const [key, line] of book.lines) {
     if (line.openCount > 0) continue;
     book.floor = Math.max(book.floor, line.newest);
@@ -208,7 +215,7 @@ function forgetOldest(book: Book): void {
  * Runs a change after the earlier ones. Equal changes in a row can't undo each other, so they run
  * together. Otherwise, workers that all create the same queue would wait for each other.
  */
-async function inLine<T>(line: Line, change: string, make: () => Promise<T>): Promise<T> {
+async function inLine<T>(line: ChangeQueue, change: string, make: () => Promise<T>): Promise<T> {
   if (change !== line.change) [line.change, line.start] = [change, line.end];
   const made = line.start.then(make);
   line.openCount += 1;
@@ -217,7 +224,7 @@ async function inLine<T>(line: Line, change: string, make: () => Promise<T>): Pr
 }
 
 /** Keeps the answer for a repeat, unless the change fails. */
-function remember({ answers }: Book, key: string, answer: Promise<unknown>): void {
+function remember({ answers }: TermTickets, key: string, answer: Promise<unknown>): void {
   answers.set(key, answer);
   answer.catch(() => answers.delete(key));
   const [oldest] = answers.keys();

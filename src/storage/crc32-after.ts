@@ -26,7 +26,7 @@ for (let factor = 1 << 23; factors.length < 32; factor = multiply(factor, factor
 }
 
 /** Returns `crc32(bytes, before)`. @param ownCrc The result of `crc32(bytes)`. */
-export function crc32After(before: number, bytes: Buffer, ownCrc: number): number {
+export function crc32Combine(before: number, bytes: Buffer, ownCrc: number): number {
   if (bytes.length < bytesMin) return crc32(bytes, before);
   const moved = factors.reduce(
     (crc, factor, bit) => (((bytes.length >>> bit) & 1) === 0 ? crc : multiply(crc, factor)),

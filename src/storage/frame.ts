@@ -190,7 +190,7 @@ export function stampSlot(frame: Buffer, key: number, term: number): void {
 }
 
 /** Sets the file id and barrier of a sealed frame, just before it is written. */
-export function stampPlace(frame: Buffer, fileId: number, barrier: number): void {
+export function stampLocation(frame: Buffer, fileId: number, barrier: number): void {
   writeU64(frame, fileId, 32);
   writeU64(frame, barrier, 40);
   frame.writeUInt32BE(headerCrc(frame, 0, frame.readUInt16BE(6)), 0);

@@ -10,7 +10,7 @@ import type { Simulation } from "./simulation.js";
 /** At rest, the routine runs this many times slower. */
 const restingSlowdown = 1000;
 
-export interface RestParts {
+export interface IdleModeParts {
   readonly simulation: Simulation;
   /** How long the cluster runs at full speed after something has happened. */
   readonly awakeMs: number;
@@ -21,12 +21,12 @@ export interface RestParts {
   readonly settledMembers: () => number | undefined;
 }
 
-export class Rest {
-  readonly #parts: RestParts;
+export class IdleMode {
+  readonly #parts: IdleModeParts;
   #wokenMs = 0;
   #members: number | undefined;
 
-  constructor(parts: RestParts) {
+  constructor(parts: IdleModeParts) {
     this.#parts = parts;
   }
 

@@ -5,8 +5,8 @@
  * Everything it does is production code, so a program gets the same retries, order, deadlines and
  * errors as in production. The only addition: virtual time moves while a call is awaited.
  */
-import { PartedClient } from "../client/client.js";
-import { Hold } from "../client/core/open-calls.js";
+import { InternalClient } from "../client/client.js";
+import { ProcessKeepAlive } from "../client/core/open-calls.js";
 import type { RecordLoop } from "../client/grpc/client-log.js";
 import type { ClientOptions } from "../client/grpc/options.js";
 import type { SeededRandom } from "./seeded-random.js";
@@ -34,7 +34,7 @@ export interface TestClientParts {
 }
 
 /** A `Client` on the simulated network. Create one with `cluster.client()`. */
-export class TestClient extends PartedClient {
+export class TestClient extends InternalClient {
   /** The client's host on the network. */
   readonly host: string;
   readonly #parts: TestClientParts;
@@ -43,7 +43,7 @@ export class TestClient extends PartedClient {
   constructor(parts: TestClientParts, given: TestClientOptions) {
     const { time, network, random, host, servers } = parts;
     const process = new SimulatedProcess(time.simulation);
-    const hold = new Hold();
+    const hold = new ProcessKeepAlive();
     // Waits take no real time, so nothing has to keep the program alive.
     hold.release();
     const onCall = (name: string): void => {

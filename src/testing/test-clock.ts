@@ -4,7 +4,7 @@
  */
 import { callSafely } from "../common/callbacks.js";
 import type { Timer } from "../common/clock.js";
-import { shownValue } from "../common/shown-value.js";
+import { formatValue } from "../common/shown-value.js";
 import type { VirtualTime } from "./virtual-time.js";
 
 /** A cluster's virtual clock. You can pass its methods around without binding them. */
@@ -27,7 +27,7 @@ export function testClock(time: VirtualTime, describe: (what: string) => Error):
   let instant = { atMs: 0, count: 0 };
   const waitMsOf = (delayMs: number): number => {
     if (!Number.isFinite(delayMs) || delayMs < 0) {
-      throw describe(`delayMs must be a number that is at least 0, not ${shownValue(delayMs)}`);
+      throw describe(`delayMs must be a number that is at least 0, not ${formatValue(delayMs)}`);
     }
     if (delayMs > 0) return delayMs;
     // A timer that always sets itself again would otherwise keep time from moving.
@@ -37,7 +37,7 @@ export function testClock(time: VirtualTime, describe: (what: string) => Error):
   };
   // The program's error must not look like a failure of the simulation.
   const end = (error: unknown): void =>
-    void time.end(error instanceof Error ? error : describe(shownValue(error)));
+    void time.end(error instanceof Error ? error : describe(formatValue(error)));
   return {
     now: () => time.nowMs,
     wallNow: () => time.clock.wallNow(),

@@ -15,10 +15,10 @@ import { nodeOptions } from "../agent/options/options.js";
 import type { NodeOptions } from "../agent/options/options.js";
 import { refuseUnknownOptions } from "../client/core/options/known-options.js";
 import { shareClass } from "../common/shared-class.js";
-import { shownValue } from "../common/shown-value.js";
+import { formatValue } from "../common/shown-value.js";
 import { systemEventLoop } from "../common/system.js";
 import { insidesOf } from "./insides.js";
-import { Rest } from "./rest.js";
+import { IdleMode } from "./rest.js";
 import { SeededRandom } from "./seeded-random.js";
 import { SimulatedNetwork, goodLink } from "./simulated/network.js";
 import { TestClient } from "./test-client.js";
@@ -127,7 +127,7 @@ export class TestCluster implements AsyncDisposable {
   readonly #time: VirtualTime;
   readonly #clockStepsMs = new Map<string, number>();
   readonly #network: SimulatedNetwork;
-  readonly #rest: Rest;
+  readonly #rest: IdleMode;
   readonly #heartbeatMs: number;
   #isCut = false;
   readonly #clients = new Set<TestClient>();
@@ -187,17 +187,17 @@ export class TestCluster implements AsyncDisposable {
     refuseUnknownOptions(options, clusterNames);
     const { nodes: count = 3, seed = 1, realWaitMs = 1000 } = options;
     if (!Number.isSafeInteger(seed)) {
-      throw new TestClusterError(`seed must be an integer, not ${shownValue(seed)}.`);
+      throw new TestClusterError(`seed must be an integer, not ${formatValue(seed)}.`);
     }
     if (!Number.isInteger(count) || count < 1 || count > nodeCountMax) {
       const range = `1 to ${String(nodeCountMax)}`;
       throw new TestClusterError(
-        `nodes must be a whole number from ${range}, not ${shownValue(count)}.`,
+        `nodes must be a whole number from ${range}, not ${formatValue(count)}.`,
       );
     }
     if (!(realWaitMs >= 0 && realWaitMs < 2 ** 31)) {
       throw new TestClusterError(
-        `realWaitMs must be at least 0 and less than 2^31, not ${shownValue(realWaitMs)}.`,
+        `realWaitMs must be at least 0 and less than 2^31, not ${formatValue(realWaitMs)}.`,
       );
     }
     const given: Partial<NodeOptions> = { ...options.options };
@@ -214,7 +214,7 @@ export class TestCluster implements AsyncDisposable {
     const { simulation } = this.#time;
     const { heartbeatMs, electionTimeoutMs } = nodeOptions(given, "n1");
     this.#heartbeatMs = heartbeatMs;
-    this.#rest = new Rest({
+    this.#rest = new IdleMode({
       simulation,
       awakeMs: Math.max(awakeMsMin, 10 * electionTimeoutMs),
       settledMembers: () => this.#settledMembers(),
@@ -482,7 +482,7 @@ export class TestCluster implements AsyncDisposable {
     return undefined;
   }
 
-  /** See `RestParts`. On a lossy or slow network, any heartbeat can make a difference. */
+  /** See `IdleModeParts`. On a lossy or slow network, any heartbeat can make a difference. */
   #settledMembers(): number | undefined {
     const { lossRate, delayMsMax } = this.#network.faults;
     if (this.#isCut || lossRate > 0 || delayMsMax > this.#heartbeatMs) return undefined;
@@ -579,7 +579,7 @@ function epochMsOf(startTime: unknown): number | undefined {
   // `instanceof` would refuse the dates of a test runner's other context.
   const epochMs = isDate(startTime) ? startTime.getTime() : Number.NaN;
   if (epochMs >= 0 && epochMs < startMsMax) return epochMs;
-  const shown = isDate(startTime) ? startTime.toUTCString() : shownValue(startTime);
+  const shown = isDate(startTime) ? startTime.toUTCString() : formatValue(startTime);
   throw new TestClusterError(`startTime must be a Date in the years 1970 to 8999, not ${shown}.`);
 }
 

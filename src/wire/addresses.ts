@@ -8,7 +8,7 @@
 import { isIPv6 } from "node:net";
 
 import { ProglogError } from "../common/errors.js";
-import { shownValue } from "../common/shown-value.js";
+import { formatValue } from "../common/shown-value.js";
 
 export interface Address {
   /** A name, an IPv4 address, or an IPv6 address without its brackets. */
@@ -53,7 +53,7 @@ export function requireAddress(text: string, name: string): Address {
   if (address === undefined || address.port === 0) {
     throw new ProglogError(
       "invalid-request",
-      `${name} is not an address: ${shownValue(text)}. ` +
+      `${name} is not an address: ${formatValue(text)}. ` +
         "Write host:port, with an IPv6 host in brackets and a port from 1 to 65535.",
     );
   }

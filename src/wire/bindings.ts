@@ -7,7 +7,7 @@
  */
 import { requireAdded } from "../common/api/cluster-change.js";
 import { parseExplanation, parseStatus } from "../common/api/cluster-status.js";
-import { lowered } from "../common/api/levels.js";
+import { capApiVersion } from "../common/api/levels.js";
 import { ticketOf } from "../common/api/operations.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
@@ -110,7 +110,7 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     [
       same,
       // Every hop decodes the answer, and so lowers the level to its own.
-      ({ ticket, level }) => ({ ticket, level: lowered(level) }),
+      ({ ticket, level }) => ({ ticket, level: capApiVersion(level) }),
     ],
   ),
   findLog: bind(

@@ -49,17 +49,17 @@ function undescribedIn(error: unknown): ServiceError | undefined {
 }
 
 /** True if a proxy has refused the method, or an older server lacks it. Nothing was applied. */
-export function isKeptOut(error: unknown): boolean {
+export function isMethodBlocked(error: unknown): boolean {
   if (error instanceof ProglogError && error.outcome === "unknown") return false;
   return finalStatuses[undescribedIn(error)?.code ?? status.OK] !== undefined;
 }
 
-/** Like `isKeptOut`, but also true for other pages and resets, whose outcome is unknown. */
-export function mayBeKeptOut(error: unknown): boolean {
+/** Like `isMethodBlocked`, but also true for other pages and resets, whose outcome is unknown. */
+export function mayBeMethodBlocked(error: unknown): boolean {
   const { details = "" } = undescribedIn(error) ?? {};
   // These statuses are about a node behind the proxy, not about the method.
   const isOwnPage = details.startsWith(pageText) && !/50[234]$/.test(details);
-  return isKeptOut(error) || isOwnPage || details.startsWith("Received RST");
+  return isMethodBlocked(error) || isOwnPage || details.startsWith("Received RST");
 }
 
 /** True if there was no answer in time. Either side may be the first to notice the timeout. */
@@ -91,7 +91,7 @@ export function fromServiceError(
 ): ProglogError {
   if (thrown instanceof ProglogError) return thrown;
   const described = describedError(thrown);
-  if (described !== undefined) return withoutStranger(described);
+  if (described !== undefined) return maskForeignCluster(described);
   if (!isServiceError(thrown)) return ProglogError.from(thrown);
   const { code, details } = thrown;
   if (code === status.RESOURCE_EXHAUSTED && details.includes("larger than")) {
@@ -115,7 +115,7 @@ export function fromServiceError(
  * Converts the error to `unavailable` if the call was refused by a node of another cluster. That
  * node has taken over a member's address. The request itself is fine, and may be sent again.
  */
-export function withoutStranger(error: ProglogError): ProglogError {
+export function maskForeignCluster(error: ProglogError): ProglogError {
   const isStranger = error.code === "wrong-cluster" && "callerClusterId" in error.fields;
   if (!isStranger) return error;
   return new ProglogError("unavailable", error.message, { fields: error.fields, cause: error });
@@ -143,7 +143,7 @@ export function withoutRefusal(error: ProglogError): ProglogError {
 }
 
 /** The cluster of a node that has refused a call because it was meant for another cluster. */
-export function strangerIn(error: unknown): string | undefined {
+export function foreignClusterIn(error: unknown): string | undefined {
   if (!(error instanceof ProglogError) || !("callerClusterId" in error.fields)) return undefined;
   const { clusterId } = error.fields;
   return typeof clusterId === "string" ? clusterId : undefined;

@@ -12,20 +12,20 @@
 import { onAbort } from "../common/abort.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import { FewMap } from "../common/few.js";
+import { SmallMap } from "../common/few.js";
 import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
 import {
   fromServiceError,
-  isKeptOut,
+  isMethodBlocked,
   isRefusal,
-  mayBeKeptOut,
-  withoutStranger,
+  maskForeignCluster,
+  mayBeMethodBlocked,
 } from "./call-errors.js";
 import { cancellationOf, decodeAnswers, encodeCall, joined, sharedMax } from "./calls-codec.js";
 import type { AnswerItem } from "./calls-codec.js";
 import { describedError, fromProduceError } from "./described-error.js";
-import { lateError, withOvertime } from "./call-terms.js";
-import type { CallTerms, WatchLate } from "./call-terms.js";
+import { lateError, withDeadlineExtension } from "./call-terms.js";
+import type { RpcCallOptions, WatchLate } from "./call-terms.js";
 
 /** The part of a grpc-js call that the stream uses. */
 export interface Duplex {
@@ -53,7 +53,7 @@ const lifeMs = 60_000;
 const timeoutMsMax = 2 ** 31 - 1;
 
 interface Pending {
-  readonly terms: CallTerms;
+  readonly terms: RpcCallOptions;
   /** The parts of its answer so far. */
   readonly parts: Buffer[];
   readonly resolve: (answer: Buffer | undefined) => void;
@@ -65,12 +65,12 @@ interface Pending {
 export class CallStream {
   readonly #openedMs: number;
   readonly #parts: CallStreamParts;
-  readonly #pending = new FewMap<number, Pending>();
+  readonly #pending = new SmallMap<number, Pending>();
   /**
    * The items that wait for the end of the turn, or for the node to accept the stream, by the id of
    * their call.
    */
-  readonly #unsent = new FewMap<number, Buffer>();
+  readonly #unsent = new SmallMap<number, Buffer>();
   #state: "open" | "retired" | "ended" = "open";
   #wasAccepted = false;
   #wasRefused = false;
@@ -93,7 +93,7 @@ export class CallStream {
     call.on("status", () => {
       const isUnserved = this.#state !== "ended" && this.#heardMs === -Infinity;
       this.#wasRefused =
-        isUnserved && (this.#wasAccepted ? isKeptOut(failure) : !isPassing(failure));
+        isUnserved && (this.#wasAccepted ? isMethodBlocked(failure) : !isPassing(failure));
       this.retire();
       if (call.readableEnded) this.#fail(failure);
       else call.on("end", () => this.#fail(failure));
@@ -126,7 +126,7 @@ export class CallStream {
    * @returns The answer, or undefined if the call must be made as a unary one.
    * @throws ProglogError; the signal's reason.
    */
-  ask(method: string, request: Buffer, terms: CallTerms): Promise<Buffer | undefined> {
+  ask(method: string, request: Buffer, terms: RpcCallOptions): Promise<Buffer | undefined> {
     const { clock, watchLate, address } = this.#parts;
     const { signal, traceparent = "", isForwarded = false } = terms;
     const timeoutMs = Math.max(1, Math.min(Math.ceil(terms.timeoutMs), timeoutMsMax));
@@ -137,7 +137,7 @@ export class CallStream {
         const isQueued = watchLate();
         // All answers on the stream are from the same node.
         const isOnItsWay = (): boolean => isQueued() || clock.now() - this.#heardMs < streamIdleMs;
-        pending.timer = withOvertime({ clock, isOnItsWay }, terms, expire);
+        pending.timer = withDeadlineExtension({ clock, isOnItsWay }, terms, expire);
       });
       const forget = signal && onAbort(signal, () => this.#giveUp(id, signal.reason));
       const pending: Pending = { terms, parts: [], resolve, reject, forget, timer };
@@ -225,7 +225,7 @@ export class CallStream {
     parts.push(body);
     if (kind === AnswerKind.RESPONSE) this.#take(id)?.resolve(joined(parts));
     else if (kind === AnswerKind.ERROR) {
-      const error = withoutStranger(fromProduceError(ProduceError.decode(joined(parts))));
+      const error = maskForeignCluster(fromProduceError(ProduceError.decode(joined(parts))));
       if (castsDoubt(error)) this.retire();
       // The caller may have a newer token than the stream, and would take that one for refused.
       if (error.code === "unauthenticated" && error.outcome !== "unknown")
@@ -258,7 +258,9 @@ export class CallStream {
 
 /** True if only the connection has failed, or a proxy has renewed it. */
 function isPassing(failure: unknown): boolean {
-  return failure !== undefined && describedError(failure) === undefined && !mayBeKeptOut(failure);
+  return (
+    failure !== undefined && describedError(failure) === undefined && !mayBeMethodBlocked(failure)
+  );
 }
 
 /** True if another node or a new token may do better. Unary calls would only add to an overload. */

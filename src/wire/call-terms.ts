@@ -10,7 +10,7 @@ import { ProglogError } from "../common/errors.js";
 const overtimeCheckMs = 100;
 
 /** What a call tells the node in addition to its request. */
-export interface CallMarks {
+export interface CallMetadata {
   /** The node must answer from its own state, without asking the leader. */
   readonly isLocal?: boolean | undefined;
   /**
@@ -25,7 +25,7 @@ export interface CallMarks {
 /** For a late call: returns a function that is true while its answer may be on the way. */
 export type WatchLate = () => () => boolean;
 
-export interface CallTerms extends CallMarks, Limits {
+export interface RpcCallOptions extends CallMetadata, Limits {
   /** A write may have been applied even if there is no answer. */
   readonly kind: "read" | "write";
   /** True for a copy that should reach another node, so it must not share a stream. */
@@ -40,9 +40,9 @@ export interface CallTerms extends CallMarks, Limits {
 }
 
 /** Ends a call that has reached `timeoutMs`: now, or when its answer is no longer on the way. */
-export function withOvertime(
+export function withDeadlineExtension(
   { clock, isOnItsWay }: { readonly clock: Clock; readonly isOnItsWay: () => boolean },
-  { deadlineMs = -Infinity }: Pick<CallTerms, "deadlineMs">,
+  { deadlineMs = -Infinity }: Pick<RpcCallOptions, "deadlineMs">,
   expire: () => void,
 ): Timer {
   let timer: Timer | undefined;
@@ -56,7 +56,7 @@ export function withOvertime(
 }
 
 /** The error of a call that was sent, but has no answer in time. */
-export function lateError(address: string, { kind, timeoutMs }: CallTerms): ProglogError {
+export function lateError(address: string, { kind, timeoutMs }: RpcCallOptions): ProglogError {
   const detail = `The node at ${address} didn't answer within ${Math.round(timeoutMs)} ms.`;
   if (kind === "write") return new ProglogError("outcome-unknown", detail);
   return new ProglogError("unavailable", detail, { outcome: null });

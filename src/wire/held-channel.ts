@@ -18,12 +18,12 @@ import type { ChannelCredentials, ChannelOptions } from "@grpc/grpc-js";
 import type { Clock } from "../common/clock.js";
 import { dialTarget } from "./addresses.js";
 import type { Address } from "./addresses.js";
-import { authorityOf, HeldCredentials } from "./credentials.js";
-import { carrierOf, missingBytesOf, onTransport } from "./link/client-internals.js";
+import { authorityOf, ManagedCredentials } from "./credentials.js";
+import { missingBytesOf, onTransport, transportOf } from "./link/client-internals.js";
 import type { Transport } from "./link/client-internals.js";
 import type { LinkWatch } from "./link/link-watch.js";
 import { watchLateCall } from "./link/overtime.js";
-import { screenOf } from "./link/screen.js";
+import { streamInterceptorOf } from "./link/screen.js";
 import type { Peer } from "./link/screen.js";
 import { watchSession } from "./link/session-link.js";
 
@@ -58,7 +58,7 @@ export interface ChannelLimits {
   readonly windowBytesMax?: number | undefined;
 }
 
-export interface HeldChannel {
+export interface ManagedChannel {
   readonly client: Client;
   /** How many calls the connection should have at most. */
   readonly capacity: () => number;
@@ -114,7 +114,7 @@ const watches = new WeakMap<Transport, LinkWatch>();
 
 /** For a call that is late: returns a function that is true while its answer may be on the way. */
 export function watchLate(call: object, clock: Clock): () => boolean {
-  const { transport, http2Stream } = carrierOf(call);
+  const { transport, http2Stream } = transportOf(call);
   const link = transport && watches.get(transport);
   if (link === undefined || http2Stream === undefined) return () => false;
   const isSending = (): boolean => http2Stream.bufferSize > 0;
@@ -122,7 +122,7 @@ export function watchLate(call: object, clock: Clock): () => boolean {
 }
 
 /** Creates a new channel to an address. It connects on the first call. */
-export function holdChannel(
+export function openManagedChannel(
   address: Address,
   credentials: ChannelCredentials,
   limits: ChannelLimits & {
@@ -135,9 +135,9 @@ export function holdChannel(
     /** Shared by the channels to one address, so that a new one knows its limit at once. */
     readonly peer?: Peer;
   },
-): HeldChannel {
+): ManagedChannel {
   const { clock, dialClock, peer = { streamsMax: Infinity } } = limits;
-  const held = new HeldCredentials(
+  const held = new ManagedCredentials(
     credentials,
     dialClock === undefined ? undefined : async (opening) => tryDial(address, dialClock, opening),
   );
@@ -149,7 +149,7 @@ export function holdChannel(
   const findTransport = onTransport((transport) => {
     watch = watchTransport(transport, clock, limits);
     watches.set(transport, watch);
-    return screenOf(transport, peer);
+    return streamInterceptorOf(transport, peer);
   });
   let silentCount = 0;
   held.onConnect = (socket, hasSpoken) => {
@@ -190,7 +190,7 @@ function watchTransport(transport: Transport, clock: Clock, limits: ChannelLimit
 }
 
 /** Connects to the address and disconnects again. Rejects if that fails or takes too long. */
-async function tryDial(address: Address, clock: Clock, held: HeldCredentials): Promise<void> {
+async function tryDial(address: Address, clock: Clock, held: ManagedCredentials): Promise<void> {
   if (held.isReleased) throw new Error("The channel was closed.");
   await new Promise<void>((resolve, reject) => {
     const socket = connect(address);

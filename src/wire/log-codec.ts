@@ -11,7 +11,7 @@
  * refused in every message. Otherwise, the id would be decoded with replacement characters, and
  * could match another producer's id.
  */
-import { togetherMax } from "../common/api/append-terms.js";
+import { perMessageMax } from "../common/api/append-terms.js";
 import type { Conditions } from "../common/api/append-terms.js";
 import type { GappedBatch } from "../common/api/gapped-batch.js";
 import { uniqueOf } from "../common/api/job-options.js";
@@ -87,7 +87,7 @@ export type BatchResponse =
   | { readonly id: BatchId; readonly error: ProduceError };
 
 /** Several batches, or several answers, that travel in one message. */
-export interface Together<Message> {
+export interface Multiplexed<Message> {
   readonly together: readonly Message[];
 }
 
@@ -101,7 +101,7 @@ const [batchesField, answersField] = [15, 8];
 
 /** Returns the batches or answers of a message as a list, even if the message has only one. */
 export function separate<Message extends object>(
-  message: Message | Together<Message>,
+  message: Message | Multiplexed<Message>,
 ): readonly Message[] {
   return "together" in message ? message.together : [message];
 }
@@ -132,8 +132,8 @@ function joined(field: number, parts: readonly Buffer[]): Buffer {
  */
 export function batchesIn(wire: Buffer): readonly Buffer[] {
   const parts = partsIn(wire, batchesField);
-  if (parts.length <= togetherMax.count) return parts;
-  const limit = String(togetherMax.count);
+  if (parts.length <= perMessageMax.count) return parts;
+  const limit = String(perMessageMax.count);
   throw new ProglogError("invalid-request", `A message may have at most ${limit} batches.`);
 }
 
@@ -300,7 +300,7 @@ function encodeMove({ log, name, id = 0, from, to, epoch = 0 }: CursorMove): Buf
   return writer.finish();
 }
 
-export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest>): Buffer {
+export function encodeBatchRequest(request: BatchRequest | Multiplexed<BatchRequest>): Buffer {
   if ("together" in request) return joined(batchesField, request.together.map(encodeBatchRequest));
   const { id, records, expectedOffset, timeoutMs, producerId, sequence, job } = request;
   // A server that doesn't know jobs must refuse the batch. It does, because it finds no count.
@@ -384,7 +384,7 @@ export function decodeProduceRequest(wire: Buffer): SplitRequest {
  *
  * @throws ProglogError `invalid-request`.
  */
-export function decodeBatchResponse(wire: Buffer): BatchResponse | Together<BatchResponse> {
+export function decodeBatchResponse(wire: Buffer): BatchResponse | Multiplexed<BatchResponse> {
   const parts = partsIn(wire, answersField);
   return parts[0] === wire ? decodeAnswer(wire) : { together: parts.map(decodeAnswer) };
 }
@@ -424,7 +424,7 @@ function decodeProduceError(wire: Buffer): ProduceError {
   }
 }
 
-export function encodeBatchResponse(response: BatchResponse | Together<BatchResponse>): Buffer {
+export function encodeBatchResponse(response: BatchResponse | Multiplexed<BatchResponse>): Buffer {
   if ("together" in response) {
     return joined(answersField, response.together.map(encodeBatchResponse));
   }

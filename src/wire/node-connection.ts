@@ -19,13 +19,13 @@ import { requireAddress } from "./addresses.js";
 import { bindings } from "./bindings.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
 import { CallStream } from "./call-stream.js";
-import { lateError, withOvertime } from "./call-terms.js";
-import type { CallMarks, CallTerms } from "./call-terms.js";
+import { lateError, withDeadlineExtension } from "./call-terms.js";
+import type { CallMetadata, RpcCallOptions } from "./call-terms.js";
 import { callsPath } from "./calls-codec.js";
 import { ConnectionPool } from "./connection-pool.js";
 import type { PooledCall } from "./connection-pool.js";
-import { holdChannel, watchLate } from "./held-channel.js";
-import type { ChannelLimits, HeldChannel } from "./held-channel.js";
+import { openManagedChannel, watchLate } from "./held-channel.js";
+import type { ChannelLimits, ManagedChannel } from "./held-channel.js";
 import { onDeadline } from "./link/client-internals.js";
 import { callDirectly } from "./link/direct.js";
 import type { Peer } from "./link/screen.js";
@@ -74,7 +74,7 @@ const same = (wire: Buffer): Buffer => wire;
 export class NodeConnection {
   readonly address: string;
   readonly #parts: ConnectionParts;
-  readonly #calls: ConnectionPool<HeldChannel>;
+  readonly #calls: ConnectionPool<ManagedChannel>;
   readonly #shared: SharedCalls;
 
   /** @throws ProglogError `invalid-request` if the text isn't an address. */
@@ -83,7 +83,7 @@ export class NodeConnection {
     this.#parts = parts;
     const target = requireAddress(address, "rpcAddr");
     const limits = { ...parts.limits, clock: parts.clock, peer };
-    const connect = (): HeldChannel => holdChannel(target, parts.credentials(), limits);
+    const connect = (): ManagedChannel => openManagedChannel(target, parts.credentials(), limits);
     this.#calls = new ConnectionPool(connect, parts.clock);
     const clusterId = (): string | null => parts.clusterId?.() ?? null;
     const { clock, tokenEpoch, isGateway } = parts;
@@ -104,7 +104,7 @@ export class NodeConnection {
     });
   }
 
-  #metadata(marks: CallMarks = {}): Metadata {
+  #metadata(marks: CallMetadata = {}): Metadata {
     const metadata = new Metadata();
     if (marks.isLocal === true) metadata.set(localKey, "1");
     if (marks.isForwarded === true) metadata.set(forwardedKey, "1");
@@ -115,8 +115,8 @@ export class NodeConnection {
 
   /** Starts a stream on a connection that has room for it. */
   start<Call extends PooledCall>(
-    begin: (client: Client, metadata: Metadata, channel: HeldChannel) => Call,
-    marks?: CallMarks,
+    begin: (client: Client, metadata: Metadata, channel: ManagedChannel) => Call,
+    marks?: CallMetadata,
   ): Call {
     return this.#calls.start((channel) => begin(channel.client, this.#metadata(marks), channel));
   }
@@ -125,7 +125,7 @@ export class NodeConnection {
   async call<N extends Name>(
     name: N,
     request: In<N>,
-    given: Omit<CallTerms, "kind">,
+    given: Omit<RpcCallOptions, "kind">,
   ): Promise<Out<N>> {
     const { path, encodeRequest, decodeAnswer } = bindings[name];
     const { kind } = operations[name];
@@ -142,7 +142,7 @@ export class NodeConnection {
       onSent,
     };
     const message = encodeRequest(request);
-    const unary = async (one: CallTerms): Promise<Out<N>> => {
+    const unary = async (one: RpcCallOptions): Promise<Out<N>> => {
       const method = { path, requestSerialize: same, responseDeserialize: decodeAnswer };
       return (await this.ask(method, message, { isLocal: isLocal(request), ...one }))();
     };
@@ -154,7 +154,7 @@ export class NodeConnection {
   read<Request, Response>(
     method: UnaryMethod<Request, Response>,
     request: Request,
-    given: Omit<CallTerms, "kind">,
+    given: Omit<RpcCallOptions, "kind">,
   ): Promise<Response> {
     const { path, requestSerialize, responseDeserialize: decode } = method;
     const { timeoutMs, deadlineMs, signal, onSent } = given;
@@ -170,7 +170,7 @@ export class NodeConnection {
   async ask<Request, Response>(
     { path, requestSerialize, responseDeserialize }: UnaryMethod<Request, Response>,
     request: Request,
-    terms: CallTerms,
+    terms: RpcCallOptions,
   ): Promise<Response> {
     const { timeoutMs, signal } = terms;
     const { clock } = this.#parts;
@@ -191,7 +191,11 @@ export class NodeConnection {
           },
         );
         onDeadline(started, (expire) => {
-          overtime = withOvertime({ clock, isOnItsWay: watchLate(started, clock) }, terms, expire);
+          overtime = withDeadlineExtension(
+            { clock, isOnItsWay: watchLate(started, clock) },
+            terms,
+            expire,
+          );
         });
         terms.onSent?.(() => watchLate(started, clock));
         return started;
@@ -208,7 +212,7 @@ export class NodeConnection {
     });
   }
 
-  #failure(thrown: ServiceError | null, terms: CallTerms): ProglogError {
+  #failure(thrown: ServiceError | null, terms: RpcCallOptions): ProglogError {
     const error = fromServiceError(thrown, terms.kind, this.address);
     if (thrown !== null && isTimeout(thrown)) {
       const { message } = lateError(this.address, terms);

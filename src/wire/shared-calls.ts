@@ -11,10 +11,10 @@ import { bindings, methodOf } from "./bindings.js";
 import { withoutRefusal } from "./call-errors.js";
 import { streamIdleMs } from "./call-stream.js";
 import type { CallStream } from "./call-stream.js";
-import type { CallTerms } from "./call-terms.js";
+import type { RpcCallOptions } from "./call-terms.js";
 import { sharedMax } from "./calls-codec.js";
 
-interface Asked<N extends Name> {
+interface OperationCall<N extends Name> {
   readonly name: N;
   readonly request: In<N>;
   /** The request as bytes. */
@@ -36,7 +36,7 @@ interface Shareable<Answer> extends Encoded<Answer> {
 }
 
 /** Makes the same call without the stream. */
-type Unary<Answer> = (terms: CallTerms) => Promise<Answer>;
+type Unary<Answer> = (terms: RpcCallOptions) => Promise<Answer>;
 
 export interface SharedCallsParts {
   readonly isGateway?: boolean | undefined;
@@ -75,8 +75,8 @@ export class SharedCalls {
    * Runs an operation on the stream, or with `unary`. @throws ProglogError; the signal's reason.
    */
   call<N extends Name>(
-    { name, request, message }: Asked<N>,
-    terms: CallTerms,
+    { name, request, message }: OperationCall<N>,
+    terms: RpcCallOptions,
     unary: Unary<Out<N>>,
   ): Promise<Out<N>> {
     const { isFrequent, isGatewayRead } = operations[name];
@@ -92,7 +92,11 @@ export class SharedCalls {
    * Like `call`, for the reads that only gateways share. A client may be behind a load balancer,
    * where it relies on these reads to reach different nodes (ADR-0112).
    */
-  read<T>({ path, message, decode }: Encoded<T>, terms: CallTerms, unary: Unary<T>): Promise<T> {
+  read<T>(
+    { path, message, decode }: Encoded<T>,
+    terms: RpcCallOptions,
+    unary: Unary<T>,
+  ): Promise<T> {
     if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(terms);
     // A node declines large records, and before 0.9.0 all reads. Each time, the stream ends.
     const onDeclined = (): void => this.#features.refused("sharedReads");
@@ -106,7 +110,7 @@ export class SharedCalls {
 
   async #share<T>(
     { path, message, decode, isPatient = false, onDeclined }: Shareable<T>,
-    terms: CallTerms,
+    terms: RpcCallOptions,
     unary: Unary<T>,
   ): Promise<T> {
     if (message.length > sharedMax.requestBytes) return unary(terms);

@@ -5,12 +5,12 @@
 import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../src/common/record.js";
-import { removedBy, SurvivorFrames } from "../../src/storage/commit-log/survivors.js";
+import { CompactedFrames, removedBy } from "../../src/storage/commit-log/survivors.js";
 import { frameHeaderBytes } from "../../src/storage/frame.js";
 
 /** Rewrites batches of records that start at offset 42, and are 200 ms apart. */
 function rewrite(batches: readonly (readonly string[])[], runs: readonly number[]): Buffer[] {
-  const frames = new SurvivorFrames(
+  const frames = new CompactedFrames(
     { log: 7, baseOffset: 42, generation: 900 },
     removedBy(42, runs),
   );

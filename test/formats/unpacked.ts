@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, vi } from "vitest";
 
 import { startNode } from "../../src/index.js";
-import { LevelCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
 import { freePort } from "../support/cluster/ports.js";
 import { runWith } from "../unit/cli/proglog/run-with.js";
 import type { Answer } from "./answers.js";
@@ -78,7 +78,7 @@ export async function restore(...source: string[]): Promise<void> {
 }
 
 export async function checkpointOf(name: string) {
-  const store = await LevelCheckpointStore.open(join(directory, name, "checkpoint"));
+  const store = await LevelDbCheckpointStore.open(join(directory, name, "checkpoint"));
   return (await store.load().finally(async () => store.close())) ?? expect.unreachable();
 }
 

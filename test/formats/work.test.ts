@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 
 import { startNode } from "../../src/index.js";
 import { codes } from "../../src/kafka/wire/codes.js";
-import { LevelCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
 import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
 import { kafkaJs } from "../e2e/kafka/kafka-cluster.js";
 import { freePort } from "../support/cluster/ports.js";
@@ -135,7 +135,7 @@ async function expectTopicsInUse({ kafkaAddr }: Addresses): Promise<void> {
 
 test("the directory is sound, and half of its logs are only in the Raft log", async () => {
   expect((await inspectDirectory(join(directory, "data"))).faults).toEqual([]);
-  const store = await LevelCheckpointStore.open(join(directory, "data", "checkpoint"));
+  const store = await LevelDbCheckpointStore.open(join(directory, "data", "checkpoint"));
   const checkpoint = await store.load().finally(async () => store.close());
   const names = checkpoint?.named?.logs.map(({ row }) => row.name);
   expect(names).toEqual(["mails-before", "topic-before", "topic-before~1"]);

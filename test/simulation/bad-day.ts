@@ -5,7 +5,7 @@
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { Plan } from "./plan.js";
 
-export interface BadDay {
+export interface AdverseConditions {
   /** Mean time between two jumps of wall clocks; Infinity if they never jump. */
   readonly jumpMeanMs: number;
   /** Whether a minority of the nodes has a wall clock that stays wrong. */
@@ -21,7 +21,7 @@ export interface BadDay {
 }
 
 /** Adds a bad day to a plan of the model. */
-export function withBadDay(plan: Plan): Plan {
+export function withAdverseConditions(plan: Plan): Plan {
   if (plan.model === undefined) return plan;
   const random = new SeededRandom(plan.seed, "bad day");
   const badDay = {

@@ -17,7 +17,7 @@ const lookMs = 100;
 /** Damaged data is set aside here. Nobody reads it again. */
 const asideDirectory = "damaged";
 
-export class Damages {
+export class DiskDamage {
   readonly #world: World;
   readonly #faults: Faults;
   readonly #random: SeededRandom;

@@ -1,6 +1,6 @@
 /** The families of runs. A family says which features a run has, and its seed decides the rest. */
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { withBadDay, withBlackouts } from "./bad-day.js";
+import { withAdverseConditions, withBlackouts } from "./bad-day.js";
 import { withBucket, withMishap } from "./bucket/plan.js";
 import { withLastingFaults } from "./liveness/lasting-faults.js";
 import { withAtomic } from "./model/atomic/plan.js";
@@ -23,7 +23,7 @@ import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
 import type { FaultClass, Plan } from "./plan.js";
 import { withSmallDisks } from "./room/plan.js";
 import { withSlowness } from "./slowness.js";
-import { withSuccessions } from "./succession/plan.js";
+import { withDisasterRecoveries } from "./succession/plan.js";
 
 interface Family {
   /** Added to each seed, so that the same seed has other faults in another family. */
@@ -41,8 +41,8 @@ function seldomDamaged(extend: (plan: Plan) => Plan): Family["extend"] {
   return (plan, random) => (random.chance(0.1) ? damagePlan(extend(plan)) : extend(plan));
 }
 
-const badQueues = (plan: Plan): Plan => withQueues(withBadDay(plan));
-const badKafka = (plan: Plan): Plan => withKafka(withBadDay(plan));
+const badQueues = (plan: Plan): Plan => withQueues(withAdverseConditions(plan));
+const badKafka = (plan: Plan): Plan => withKafka(withAdverseConditions(plan));
 const badSchedules = (plan: Plan): Plan => schedulePlan(badQueues(plan), plan);
 const unchanged = (plan: Plan): Plan => plan;
 
@@ -63,7 +63,7 @@ const families = {
   takeovers: ofModel(23_000_000, takeoverPlan, 5000),
   pipelines: ofModel(
     17_000_000,
-    (plan, random) => withPipelines(random.chance(0.5) ? withBadDay(plan) : plan),
+    (plan, random) => withPipelines(random.chance(0.5) ? withAdverseConditions(plan) : plan),
     5000,
   ),
   careless: { salt: 24_000_000, steps: 1000, extend: carelessPlan },
@@ -129,7 +129,7 @@ function eventPlan(usual: Plan, random: SeededRandom): Plan {
   const plain = withQueues(usual);
   const plans = [
     ...[jobPlan(usual, random), withLongJobs(plain), withCrashes(withControls(plain))],
-    ...[withAtomic(plain), withRemoval(usual, true), withSuccessions(plain)],
+    ...[withAtomic(plain), withRemoval(usual, true), withDisasterRecoveries(plain)],
   ];
   return withEvents(random.pick(plans));
 }
@@ -159,22 +159,22 @@ function takeoverPlan(usual: Plan, random: SeededRandom): Plan {
 
 /** Between them, these seeds have rows in every table. */
 function restorePlan(usual: Plan, random: SeededRandom): Plan {
-  const model = random.chance(0.2) ? withBadDay(usual) : usual;
+  const model = random.chance(0.2) ? withAdverseConditions(usual) : usual;
   const schedules = schedulePlan(withQueues(model), usual);
   const others = [model, withQueues(model), withKafka(model), withRemoval(model)];
   const plan = random.chance(0.3) ? schedules : random.pick(others);
-  return withSuccessions(random.chance(0.4) ? withBucket(plan) : plan);
+  return withDisasterRecoveries(random.chance(0.4) ? withBucket(plan) : plan);
 }
 
 function atomicPlan(usual: Plan, random: SeededRandom): Plan {
-  const model = random.chance(0.5) ? withBadDay(usual) : usual;
+  const model = random.chance(0.5) ? withAdverseConditions(usual) : usual;
   const plan = withAtomic(random.pick([model, model, withQueues(model), withRemoval(model)]));
-  return random.pick([plan, plan, plan, plan, withBucket(plan), withSuccessions(plan)]);
+  return random.pick([plan, plan, plan, plan, withBucket(plan), withDisasterRecoveries(plan)]);
 }
 
 function anyFeatures(usual: Plan, random: SeededRandom): Plan {
   if (random.chance(0.55)) return removalPlan(usual, random);
-  const model = random.chance(0.25) ? withBadDay(usual) : usual;
+  const model = random.chance(0.25) ? withAdverseConditions(usual) : usual;
   const queues = withQueues(model);
   const plan = random.pick([model, queues, withKafka(model), schedulePlan(queues, usual)]);
   return random.chance(0.15) ? damagePlan(plan) : plan;
@@ -182,7 +182,7 @@ function anyFeatures(usual: Plan, random: SeededRandom): Plan {
 
 /** Some of these seeds are bad days, because tombstones expire by the clock. */
 function removalPlan(usual: Plan, random: SeededRandom): Plan {
-  const plan = withRemoval(random.chance(0.15) ? withBadDay(usual) : usual);
+  const plan = withRemoval(random.chance(0.15) ? withAdverseConditions(usual) : usual);
   return random.chance(0.25) ? damagePlan(plan) : plan;
 }
 

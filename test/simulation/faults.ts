@@ -18,7 +18,7 @@ import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.j
 import type { FaultClass } from "./plan.js";
 import { durableImage, provenBytes, sealedSegments } from "./durable-image.js";
 import type { SealedSegment } from "./durable-image.js";
-import { Silences } from "./silences.js";
+import { SilentFaults } from "./silences.js";
 import type { World } from "./world.js";
 
 type Fault = (node: SimulatedNode) => void;
@@ -27,7 +27,7 @@ export class Faults {
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #flipRandom: SeededRandom;
-  readonly #silences: Silences;
+  readonly #silences: SilentFaults;
   readonly #isOver: () => boolean;
   #isHealed = false;
   /**
@@ -44,7 +44,9 @@ export class Faults {
     this.#random = world.randomOfCluster("faults");
     this.#victim = this.#random.pick(world.nodes);
     this.#flipRandom = world.randomOfCluster("flips");
-    this.#silences = new Silences(world, this.#random, (delayMs, run) => this.#later(delayMs, run));
+    this.#silences = new SilentFaults(world, this.#random, (delayMs, run) =>
+      this.#later(delayMs, run),
+    );
   }
 
   start(): void {

@@ -13,7 +13,7 @@ import { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import { durableImage, faultOfCheckpoint } from "./durable-image.js";
 import { compresses } from "./plan.js";
-import { usurperOf } from "./programs/usurper.js";
+import { staleCandidateOf } from "./programs/usurper.js";
 import type { World } from "./world.js";
 
 /** The last observed state of a node, within one life of its process. */
@@ -248,7 +248,7 @@ export class Invariants {
     // The log on a damaged disk looks shorter than it is, and its node won't start.
     if (term === undefined || this.#world.nodes.some((other) => this.#world.isSpoiled(other)))
       return;
-    const usurper = usurperOf(this.#world.nodes, index, term);
+    const usurper = staleCandidateOf(this.#world.nodes, index, term);
     if (usurper === undefined) return;
     const what = `considers entry ${index} of term ${term} committed`;
     this.#broken("I3", node, `${what}, but ${usurper} lacks it and could be elected`);

@@ -10,10 +10,10 @@ import type { NodeLimits } from "../../src/agent/node-core.js";
 import type { NodeOptions } from "../../src/agent/options/options.js";
 import type { LinkFaults } from "../../src/testing/simulated/network.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { BadDay } from "./bad-day.js";
+import type { AdverseConditions } from "./bad-day.js";
 import type { BucketPlan } from "./bucket/plan.js";
 import type { ModelPlan } from "./model/plan.js";
-import type { Way } from "./succession/plan.js";
+import type { RecoveryMethod } from "./succession/plan.js";
 
 /** The classes of faults, as reports name them. */
 export const faultClasses = [
@@ -119,10 +119,10 @@ export interface Plan {
   readonly fillsDisks?: boolean;
   /** True if it ends with a minority that has any combination of troubles. */
   readonly troublesMinority?: boolean;
-  readonly badDay?: BadDay;
+  readonly badDay?: AdverseConditions;
   readonly bucket?: BucketPlan;
   /** How each cluster after the first one is founded. */
-  readonly successions?: readonly Way[];
+  readonly successions?: readonly RecoveryMethod[];
 }
 
 /** How a run uses named logs and cursors. */

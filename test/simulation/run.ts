@@ -13,26 +13,26 @@ import { BucketRun } from "./bucket/bucket-run.js";
 import { check } from "./history/check.js";
 import type { FinalLog, History } from "./history/history.js";
 import { SimulatedClient } from "./programs/clients.js";
-import { Damages } from "./damages.js";
+import { DiskDamage } from "./damages.js";
 import { Faults } from "./faults.js";
 import { Invariants } from "./invariants.js";
 import { endure } from "./liveness/lasting-faults.js";
 import { LogInvariants } from "./log-invariants.js";
-import { LogKeeper } from "./programs/log-keeper.js";
+import { LogOperator } from "./programs/log-keeper.js";
 import { Model } from "./model/model.js";
 import { valueOf } from "./model/removal/names.js";
 import { ObservedLog } from "./observed-log.js";
 import { SimulatedPipe } from "./programs/pipe.js";
-import { SimulatedShop } from "./programs/shop.js";
+import { KeyUpdaters } from "./programs/shop.js";
 import { planOf } from "./families.js";
 import type { SeedRun } from "./families.js";
 import type { Plan } from "./plan.js";
 import { SimulatedProgram } from "./programs/programs.js";
 import { Recording } from "./recording.js";
-import { ExtraRoom } from "./room/extra-room.js";
+import { RewriteSpaceCheck } from "./room/extra-room.js";
 import { Slowness } from "./slowness.js";
-import type { Way } from "./succession/plan.js";
-import { Succession } from "./succession/succession.js";
+import type { RecoveryMethod } from "./succession/plan.js";
+import { DisasterRecovery } from "./succession/succession.js";
 import type { TraceEvent } from "./trace.js";
 import { Trace } from "./trace.js";
 import { Violation, World } from "./world.js";
@@ -95,18 +95,18 @@ class Run {
   #logInvariants: LogInvariants;
   #faults: Faults;
   #lastFaultyStep: number;
-  readonly #damages: Damages;
+  readonly #damages: DiskDamage;
   readonly #slowness: Slowness;
-  readonly #extraRoom: ExtraRoom;
+  readonly #extraRoom: RewriteSpaceCheck;
   readonly #recording: Recording | undefined;
   readonly #writers: SimulatedClient[] = [];
   readonly #readers: SimulatedClient[] = [];
   readonly #programs: SimulatedProgram[] = [];
   readonly #followers: SimulatedProgram[] = [];
-  readonly #keepers: LogKeeper[] = [];
+  readonly #keepers: LogOperator[] = [];
   readonly #model: Model | undefined;
   #pipe: SimulatedPipe | undefined;
-  #shop: SimulatedShop | undefined;
+  #shop: KeyUpdaters | undefined;
   /** The nodes that must work in the end: a quorum at first, in some seeds, and then all. */
   #whole: readonly SimulatedNode[] = [];
 
@@ -117,12 +117,12 @@ class Run {
     this.#world = new World(plan, new Trace(options.keepEvents ?? 300));
     this.#invariants = new Invariants(this.#world);
     this.#logInvariants = new LogInvariants(this.#world);
-    this.#extraRoom = new ExtraRoom(this.#world);
+    this.#extraRoom = new RewriteSpaceCheck(this.#world);
     this.#recording = options.isRecorded === true ? new Recording(this.#world) : undefined;
     const isOver = (): boolean => this.#isFaultyPhaseOver;
     this.#faults = new Faults(this.#world, isOver);
     this.#slowness = new Slowness(this.#world, isOver);
-    this.#damages = new Damages(this.#world, this.#faults, isOver);
+    this.#damages = new DiskDamage(this.#world, this.#faults, isOver);
     this.#model = plan.model === undefined ? undefined : new Model(this.#world, plan.model);
     if (plan.bucket !== undefined && this.#model !== undefined) {
       this.#world.bucket = new BucketRun(this.#world, plan.bucket, this.#model.ledger);
@@ -254,7 +254,7 @@ class Run {
   }
 
   /** Replaces the cluster while the programs go on, and runs the new one under faults. */
-  async #succeed(way: Way): Promise<void> {
+  async #succeed(way: RecoveryMethod): Promise<void> {
     const world = this.#world;
     const { steps, until = Infinity } = this.#options;
     const isStopped = (): boolean => world.simulation.stepCount >= until;
@@ -264,7 +264,7 @@ class Run {
     model.isSlow = true;
     this.#heal();
     if (way !== "recovery") this.#restartAll();
-    const succession = new Succession(world, model.ledger, () => (this.#whole = []));
+    const succession = new DisasterRecovery(world, model.ledger, () => (this.#whole = []));
     await this.#await(succession.run(way), () => `No new cluster comes from a ${way}.`);
     if (isStopped()) return;
     this.#invariants = new Invariants(world);
@@ -307,7 +307,7 @@ class Run {
   #startLogs(): void {
     const { keepers, pipeWorkers, isPipeExclusive, clerks } = this.#world.plan.logs;
     for (let at = 1; at <= keepers; at += 1) {
-      const keeper = new LogKeeper(this.#world, `k${String(at)}`);
+      const keeper = new LogOperator(this.#world, `k${String(at)}`);
       this.#keepers.push(keeper);
       this.#watch(keeper.work());
     }
@@ -316,7 +316,7 @@ class Run {
       this.#watch(this.#pipe.work());
     }
     if (clerks === 0) return;
-    this.#shop = new SimulatedShop(this.#world, clerks);
+    this.#shop = new KeyUpdaters(this.#world, clerks);
     this.#watch(this.#shop.work());
   }
 

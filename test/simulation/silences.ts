@@ -6,7 +6,7 @@ import type { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { World } from "./world.js";
 
-export class Silences {
+export class SilentFaults {
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #later: (delayMs: number, run: () => void) => void;

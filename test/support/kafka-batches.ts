@@ -8,7 +8,7 @@ export interface KafkaRecord {
   readonly headers: readonly (readonly [Buffer, Buffer | null])[];
 }
 
-export interface BatchTerms {
+export interface BatchOptions {
   readonly attributes?: number;
   readonly compress?: (records: Buffer) => Buffer;
   readonly producer?: {
@@ -44,7 +44,7 @@ export function sealed(batch: Buffer): Buffer {
   return batch;
 }
 
-export function batchOf(records: readonly KafkaRecord[], terms: BatchTerms = {}): Buffer {
+export function batchOf(records: readonly KafkaRecord[], terms: BatchOptions = {}): Buffer {
   const { attributes = 0, compress = (bytes) => bytes, producer } = terms;
   const firstMs = records[0]?.timeMs ?? 0;
   const body = records.map(({ timeMs, key, value, headers }, at) => {

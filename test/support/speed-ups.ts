@@ -4,7 +4,7 @@
  */
 import { expect } from "vitest";
 
-import { keepTicksQuick } from "../../src/cli/proglog-node/gc-tuning.js";
+import { keepNextTickOptimized } from "../../src/cli/proglog-node/gc-tuning.js";
 
 const globals = globalThis as unknown as { hasSpeedUps?: boolean };
 
@@ -21,5 +21,5 @@ if (globals.hasSpeedUps !== true) {
   globals.hasSpeedUps = true;
   expect.addEqualityTesters([areEqualBuffers]);
   // Each event of a simulated cluster takes two ticks.
-  keepTicksQuick();
+  keepNextTickOptimized();
 }

@@ -10,7 +10,7 @@ import { Readable } from "node:stream";
 import type { Lane } from "../../common/work-budget.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
 import type { ByteRange } from "../../storage/bucket/bucket.js";
-import { oddAnswer } from "./s3-errors.js";
+import { unexpectedResponse } from "./s3-errors.js";
 
 const sliceBytes = 256 * 1024;
 /** Smaller buffers are joined, because each write costs a system call. */
@@ -84,7 +84,7 @@ export interface Download {
 function extentOf({ contentLength, contentRange }: Download): [start: number, total?: number] {
   if (contentRange === undefined) return contentLength === undefined ? [0] : [0, contentLength];
   const [, start, total] = /^bytes (\d+)-\d+\/(\d+|\*)$/.exec(contentRange) ?? [];
-  if (start === undefined) throw oddAnswer("has an invalid range");
+  if (start === undefined) throw unexpectedResponse("has an invalid range");
   return total === "*" ? [Number(start)] : [Number(start), Number(total)];
 }
 
@@ -93,8 +93,8 @@ export async function receive(download: Download, range: ByteRange | undefined):
   const [start, total] = extentOf(download);
   const from = range?.position ?? 0;
   const end = Math.min(total ?? Infinity, from + (range?.bytes ?? Infinity));
-  if (start > from) throw oddAnswer("has the wrong range");
-  if (total !== undefined && end - from > objectBytesMax) throw oddAnswer("is too large");
+  if (start > from) throw unexpectedResponse("has the wrong range");
+  if (total !== undefined && end - from > objectBytesMax) throw unexpectedResponse("is too large");
   const whole = total === undefined ? undefined : Buffer.allocUnsafeSlow(Math.max(0, end - from));
   const parts: Buffer[] = [];
   let position = start;
@@ -105,11 +105,11 @@ export async function receive(download: Download, range: ByteRange | undefined):
     else if (part.length > 0) parts.push(part);
     bytes += part.length;
     position += chunk.length;
-    if (bytes > objectBytesMax) throw oddAnswer("is too large");
+    if (bytes > objectBytesMax) throw unexpectedResponse("is too large");
     // This ends the connection. After an exact answer, the loop ends by itself and keeps it.
     if (position > end) break;
   }
-  if (bytes < (whole?.length ?? 0)) throw oddAnswer("ends early");
+  if (bytes < (whole?.length ?? 0)) throw unexpectedResponse("ends early");
   if (range !== undefined && bytes === 0) {
     throw new BucketError("not-found", "The object ends before the requested range.");
   }

@@ -12,7 +12,7 @@ import {
 } from "../options/bucket-address.js";
 import { UsageError } from "../../common/usage-error.js";
 
-export interface BucketPlace {
+export interface BucketLocation {
   /** `s3://name/prefix`. */
   readonly address: string;
   /** Undefined for AWS. */
@@ -32,7 +32,7 @@ export interface OpenBucket extends Bucket {
  * @throws UsageError for a bad address or endpoint.
  */
 export async function openBucket(
-  place: BucketPlace,
+  place: BucketLocation,
   copiesFrom = place.address,
 ): Promise<OpenBucket> {
   const { endpoint, region } = place;

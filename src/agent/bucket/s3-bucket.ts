@@ -39,8 +39,8 @@ import {
   credentialsErrorOf,
   isUnknownCall,
   mayNeedNewCredentials,
-  oddAnswer,
   throwAboutBucket,
+  unexpectedResponse,
 } from "./s3-errors.js";
 
 export interface S3BucketParts {
@@ -168,7 +168,7 @@ export class S3Bucket implements Bucket {
         Body: streamOf(buffers, this.#lane),
       });
       const { ETag } = await this.#client.send(command, { abortSignal });
-      if (ETag === undefined) throw oddAnswer("doesn't confirm the upload");
+      if (ETag === undefined) throw unexpectedResponse("doesn't confirm the upload");
     });
   }
 
@@ -185,7 +185,7 @@ export class S3Bucket implements Bucket {
       const body = answer.Body as AsyncIterable<Buffer>;
       const { ContentLength: contentLength, ContentRange: contentRange } = answer;
       if (answer.$metadata.httpStatusCode === 206 && contentRange === undefined) {
-        throw oddAnswer("doesn't name its range");
+        throw unexpectedResponse("doesn't name its range");
       }
       return receive({ body, contentLength, contentRange }, range);
     });
@@ -205,10 +205,10 @@ export class S3Bucket implements Bucket {
       });
       const answer = await this.#client.send(command, { abortSignal }).catch(throwAboutBucket);
       // A listing that only seems complete would make objects look lost.
-      if (answer.IsTruncated === undefined) throw oddAnswer("isn't a listing");
+      if (answer.IsTruncated === undefined) throw unexpectedResponse("isn't a listing");
       const next = answer.IsTruncated ? (answer.NextContinuationToken ?? "") : undefined;
       if (next === "" || (next !== undefined && next === page)) {
-        throw oddAnswer("has no valid continuation token");
+        throw unexpectedResponse("has no valid continuation token");
       }
       const objects = listedIn(answer)
         .filter(({ key }) => key.startsWith(Prefix))
@@ -234,7 +234,8 @@ export class S3Bucket implements Bucket {
         if (isUnclear) await this.#get(source, { position: 0, bytes: 1 }, abortSignal);
         throw error;
       });
-      if (CopyObjectResult?.ETag === undefined) throw oddAnswer("doesn't confirm the copy");
+      if (CopyObjectResult?.ETag === undefined)
+        throw unexpectedResponse("doesn't confirm the copy");
     });
   }
 
@@ -261,7 +262,8 @@ export class S3Bucket implements Bucket {
       new DeleteObjectsCommand({ Bucket: this.#own.name, Delete: { Objects } }),
     );
     const { Deleted = [], Errors = [] } = await this.#client.send(command, { abortSignal });
-    if (Deleted.length + Errors.length === 0) throw oddAnswer("doesn't confirm the deletion");
+    if (Deleted.length + Errors.length === 0)
+      throw unexpectedResponse("doesn't confirm the deletion");
     const failed = Errors.find(({ Code }) => Code !== "NoSuchKey");
     if (failed === undefined) return;
     const missing = Errors.filter(({ Code }) => Code === "NoSuchKey");

@@ -217,6 +217,6 @@ export function throwAboutBucket(thrown: unknown): never {
 }
 
 /** The error for an answer that has a good status, but isn't what S3 would send. */
-export function oddAnswer(what: string): BucketError {
+export function unexpectedResponse(what: string): BucketError {
   return new BucketError("unavailable", `The store's answer ${what}. ${notS3[1]}`);
 }

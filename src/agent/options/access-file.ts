@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { ProglogError } from "../../common/errors.js";
 import { mayHoldSecret } from "../../common/text/secret-text.js";
 import { Access } from "../../security/access.js";
-import type { AccessTerms } from "../../security/rules.js";
+import type { AccessOptions } from "../../security/rules.js";
 import type { NodeOptions } from "./options.js";
 import { readSettings } from "./settings-file.js";
 import type { SettingsFile } from "./settings-file.js";
@@ -30,7 +30,7 @@ export function accessOf(options: SecurityOptions): Access | undefined {
  * @returns undefined if there is neither an access file nor TLS. Anyone can then do anything.
  * @throws UsageError that says what is wrong with the file. It never contains a token.
  */
-export function readAccess(path: string | undefined, terms?: AccessTerms): Access | undefined {
+export function readAccess(path: string | undefined, terms?: AccessOptions): Access | undefined {
   if (path === undefined) return terms === undefined ? undefined : new Access(undefined, terms);
   if (mayHoldSecret(path)) throw new UsageError("Give the access file's path, not its content.");
   const file = readSettings("access file", path, (name) => readFileSync(name, "utf8"));

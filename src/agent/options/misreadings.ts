@@ -17,7 +17,7 @@ export interface Dialect {
 /** Throws the error for what stands at an offset. */
 export type Refuse = (offset: number, what: string, remedy: string) => never;
 
-interface Place {
+interface YamlContext {
   /** The keys that lead here, up to where the user's data starts. */
   readonly keys: readonly string[];
   /** 0 outside the user's data, 1 at its top, and so on. */
@@ -34,7 +34,7 @@ const commentPattern = /^(?:-?\d[\d.eE+-]*|true|false|null)?\s*(?:\/[/*]|#)/;
 /** What other languages write into JSON, and numbers with a missing comma or an odd space. */
 const nonJsonPattern = /^(?:NaN|-?Infinity|undefined|None|[-\d.]*\s[-\d.\s]*)$/;
 
-export class Misreadings {
+export class YamlPitfalls {
   readonly #dialect: Dialect;
   readonly #refuse: Refuse;
   readonly #text: string;
@@ -50,7 +50,7 @@ export class Misreadings {
   }
 
   /** Checks a node and all below it, and links each alias to its anchor. */
-  check(node: unknown, place: Place = { keys: [], dataDepth: 0, style: "block" }): void {
+  check(node: unknown, place: YamlContext = { keys: [], dataDepth: 0, style: "block" }): void {
     if (isPair(node)) this.#pair(node, place);
     if (!isNode(node)) return;
     if (isAlias(node)) {
@@ -85,7 +85,7 @@ export class Misreadings {
     if (isMap(node)) this.#refuseDuplicates(node);
   }
 
-  #pair({ key, value }: Pair, place: Place): void {
+  #pair({ key, value }: Pair, place: YamlContext): void {
     this.check(key, place);
     const [name, start] = [this.#nameOf(key), startOf(key)];
     const isMerge = name === "<<" && isScalar(key) && key.type === "PLAIN";
@@ -128,7 +128,7 @@ export class Misreadings {
     }
   }
 
-  #scalar(node: Scalar, { style, dataDepth }: Place): void {
+  #scalar(node: Scalar, { style, dataDepth }: YamlContext): void {
     const [{ value, source = "", type }, start] = [node, startOf(node)];
     if (typeof value === "number" && (!isExact(value, source) || (dataDepth > 0 && isCode(source))))
       this.#refuse(start, "a number that would lose digits", quote);

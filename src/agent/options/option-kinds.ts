@@ -11,7 +11,7 @@ import {
   withoutUrlSecrets,
 } from "../../common/text/secret-text.js";
 import { byteUnits, parseSize } from "../../common/text/size.js";
-import { shownValue } from "../../common/shown-value.js";
+import { formatValue } from "../../common/shown-value.js";
 import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
 import type { Tags } from "../../common/tags.js";
 import { parseAddress } from "../../wire/addresses.js";
@@ -145,7 +145,7 @@ function refusedText({ kind }: OptionRow, given: unknown): string {
   if (given === undefined) return "nothing";
   if ((kind === "pem" || kind === "bucket") && given !== "") return "this value";
   const isText = typeof given === "string";
-  const shown = shownValue(isText && kind === "url" ? withoutUrlSecrets(given) : given);
+  const shown = formatValue(isText && kind === "url" ? withoutUrlSecrets(given) : given);
   return mayHoldSecret(isText ? given : shown) ? "the content of a file" : shown;
 }
 

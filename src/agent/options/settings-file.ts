@@ -10,7 +10,7 @@ import type { YAMLError } from "yaml";
 
 import { ownerAdvice } from "../../common/denied-file.js";
 import { UsageError } from "../../common/usage-error.js";
-import { Misreadings, startOf } from "./misreadings.js";
+import { startOf, YamlPitfalls } from "./misreadings.js";
 import type { Dialect, Refuse } from "./misreadings.js";
 
 const bytesMax = 1024 * 1024;
@@ -84,7 +84,7 @@ export function parseSettings(title: string, given: string, dialect: Dialect): S
   }
   for (const { pos } of document.warnings.filter(isAboutTag))
     refuse(pos[0], "an unknown tag (!)", "Write the value itself, in quotes if it starts with !.");
-  new Misreadings(text, dialect, refuse).check(document.contents);
+  new YamlPitfalls(text, dialect, refuse).check(document.contents);
   const withLine = (message: string, place: string): string => {
     const offset = offsetOf(document.contents, `${place}.`);
     return offset === undefined

@@ -39,7 +39,7 @@ export interface SlotNode extends Pick<RunningNode, "id" | "rpcAddr" | "status" 
 }
 
 /** Which node to start, and how. */
-export interface Tenancy {
+export interface SlotAssignment {
   readonly slot: string;
   readonly isGuest: boolean;
   /** False if the volume may have a cluster already. */
@@ -50,7 +50,7 @@ export interface Tenancy {
 
 export interface SlotHostParts<Node extends SlotNode> {
   readonly volume: Volume;
-  readonly startNode: (tenancy: Tenancy) => Promise<Node>;
+  readonly startNode: (tenancy: SlotAssignment) => Promise<Node>;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly electionTimeoutMs: number;

@@ -14,12 +14,12 @@ import { startError, startNode } from "../node.js";
 import type { StartedNode } from "../node.js";
 import { resolveAll } from "../options/addressing.js";
 import type { NodeOptions } from "../options/options.js";
-import { denialIn } from "../owners.js";
+import { explainDeniedFile } from "../owners.js";
 import { StartError } from "../start-error.js";
 import { refuseUntrusted } from "./file-systems.js";
 import { importNode } from "./import.js";
 import { SlotHost } from "./slot-host.js";
-import type { Tenancy } from "./slot-host.js";
+import type { SlotAssignment } from "./slot-host.js";
 import { Volume } from "./volume.js";
 
 export function openVolume(directory: string, use: "read" | "write" = "write"): Volume {
@@ -75,7 +75,7 @@ export async function startInSlot(
   }
 }
 
-function optionsFor(tenancy: Tenancy, options: NodeOptions, directory: string): NodeOptions {
+function optionsFor(tenancy: SlotAssignment, options: NodeOptions, directory: string): NodeOptions {
   const own = {
     ...options,
     dataDir: join(directory, tenancy.slot, "data"),
@@ -104,7 +104,7 @@ function withFields(logger: Logger, more: object): Logger {
 
 function explained(error: unknown, slotsDir: string, dataDir: string): StartError {
   if (!(error instanceof DiskError)) return startError(error, dataDir);
-  const denial = denialIn(slotsDir, error) ?? denialIn(dataDir, error);
+  const denial = explainDeniedFile(slotsDir, error) ?? explainDeniedFile(dataDir, error);
   const known: Partial<Record<DiskError["fault"], string>> = {
     locked: "Another process is using the node in --data-dir. Stop it first.",
     full: `The disk of ${slotsDir} or ${dataDir} is full. Free some space, and start again.`,

@@ -36,7 +36,7 @@ interface Body {
 }
 
 /** How the command proves that it may see the cluster. */
-export interface Proof {
+export interface Credentials {
   /** For nodes with an access file. */
   readonly token: string | undefined;
   /** For nodes that use TLS. */
@@ -55,7 +55,7 @@ export async function formedCluster(
   nodes: readonly ChildNode[],
   votersMin: number,
   clock: Clock,
-  proof: Proof,
+  proof: Credentials,
 ): Promise<Formed | string> {
   const running = nodes.filter((node) => node.isRunning);
   // Ask only nodes that are serving. Until a node serves, another program could answer at its
@@ -104,7 +104,7 @@ function tooFewRun(nodes: readonly ChildNode[], voterNames: readonly string[]): 
 async function ask(
   httpAddr: string,
   clock: Clock,
-  { token, tls }: Proof,
+  { token, tls }: Credentials,
 ): Promise<Status | undefined> {
   const late = new AbortController();
   const timer = clock.setTimer(answerTimeoutMs, () => {

@@ -21,9 +21,9 @@ import { readIdentity, refuseLostIdentity } from "../../storage/identity.js";
 import { TlsFiles } from "../../wire/tls/tls-files.js";
 import { quoted, variable } from "../shell-words.js";
 import { exitCodes } from "../surroundings.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 import type { CertificatePaths } from "./certs/certificate-files.js";
-import { curlWords, tlsFlags } from "./certs/certs.js";
+import { curlArguments, tlsFlags } from "./certs/certs.js";
 import { ensureCertificates, keepCertificates } from "./certs/cluster-certificates.js";
 import type { ClusterCertificates } from "./certs/cluster-certificates.js";
 import { ChildNode, dataDirectoryIn } from "./child-node.js";
@@ -92,7 +92,7 @@ const stopTimeoutMs = 15_000;
 /** Reads the command's own flags. @throws UsageError */
 export function clusterOptions(
   split: SplitArguments,
-  { env, hostname }: Pick<Surroundings, "env" | "hostname">,
+  { env, hostname }: Pick<ProcessContext, "env" | "hostname">,
 ): ClusterOptions {
   const given = readFlags(clusterTable, split);
   const options = withDefaults(clusterTable, given, { hostname });
@@ -126,7 +126,7 @@ function kafkaAddrsOf({ kafka, nodes, baseKafkaPort }: ClusterOptions): string[]
 /** Runs the cluster until the command is stopped or no node is left. */
 export async function runCluster(
   options: ClusterOptions,
-  surroundings: Surroundings,
+  surroundings: ProcessContext,
 ): Promise<number> {
   const certificates = options.tls
     ? await ensureCertificates(options.dataDir, surroundings.clock)
@@ -173,7 +173,7 @@ export async function runCluster(
 async function startNodes(
   options: ClusterOptions,
   certificate: CertificatePaths | undefined,
-  surroundings: Surroundings,
+  surroundings: ProcessContext,
 ): Promise<ChildNode[]> {
   const numbers = Array.from({ length: options.nodes }, (_, at) => at + 1);
   const directoryOf = (number: number): string => join(options.dataDir, `node-${String(number)}`);
@@ -239,7 +239,7 @@ interface LocalCluster {
 
 async function announceWhenFormed(
   cluster: LocalCluster,
-  surroundings: Surroundings,
+  surroundings: ProcessContext,
   signal: AbortSignal,
 ): Promise<void> {
   const { options, nodes, certificates } = cluster;
@@ -270,7 +270,7 @@ async function announceWhenFormed(
   }
 }
 
-function announce(formed: Formed, cluster: LocalCluster, { print }: Surroundings): void {
+function announce(formed: Formed, cluster: LocalCluster, { print }: ProcessContext): void {
   const { options, nodes, certificates } = cluster;
   const other = nodes.find((node) => node.isRunning && node.name !== formed.leader) ?? nodes[0];
   const { leader, voters } = formed;
@@ -303,7 +303,7 @@ function curlFor({ options, certificates }: LocalCluster): string {
   if (options.access === undefined) {
     return certificates === undefined
       ? "curl"
-      : curlWords(certificates.client).map(quoted).join(" ");
+      : curlArguments(certificates.client).map(quoted).join(" ");
   }
   const trust = certificates === undefined ? "" : ` --cacert ${quoted(certificates.client.ca)}`;
   return `curl${trust} -H "authorization: Bearer ${variable("TOKEN")}"`;
@@ -311,7 +311,7 @@ function curlFor({ options, certificates }: LocalCluster): string {
 
 async function stopAll(
   nodes: readonly ChildNode[],
-  { clock, print, complain }: Surroundings,
+  { clock, print, complain }: ProcessContext,
 ): Promise<void> {
   print("Stopping …");
   for (const node of nodes) node.stop();

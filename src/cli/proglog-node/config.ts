@@ -17,7 +17,7 @@ import { flagOf, optionKeys } from "../../agent/options/options.js";
 import type { OptionKey } from "../../agent/options/options.js";
 import { UsageError } from "../../common/usage-error.js";
 import { exitCodes } from "../surroundings.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 
 /**
  * Prints the options first, because they show where the path of a wrong file was set.
@@ -26,7 +26,7 @@ import type { Surroundings } from "../surroundings.js";
 export function runConfig(
   resolved: ResolvedOptions,
   asJson: boolean,
-  surroundings: Surroundings,
+  surroundings: ProcessContext,
 ): number {
   printOptions(resolved, asJson, surroundings);
   try {
@@ -43,7 +43,7 @@ export function runConfig(
 function printOptions(
   resolved: ResolvedOptions,
   asJson: boolean,
-  { print, complain }: Surroundings,
+  { print, complain }: ProcessContext,
 ): void {
   for (const warning of resolved.warnings) complain(warning);
   const rows = optionKeys.map((key) => ({

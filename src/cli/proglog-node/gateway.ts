@@ -4,14 +4,14 @@
  * Only log events may go to standard output.
  */
 import type { GatewayOptions } from "../../agent/options/gateway-options.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 import { runService } from "./service-life.js";
 
 /** Runs the gateway until it's stopped, and resolves with the exit code. */
 export async function runGateway(
   options: GatewayOptions,
   warnings: readonly string[],
-  surroundings: Surroundings,
+  surroundings: ProcessContext,
 ): Promise<number> {
   const { nodeName, join, logLevel, memoryBytes, shutdownTimeoutMs } = options;
   return runService(

@@ -22,7 +22,7 @@ const youngShare = 1 / 32;
 const fitMs = 1000;
 
 /** Call this before the node starts. */
-export function settleCollector(percent = growthPercent.most): void {
+export function configureGc(percent = growthPercent.most): void {
   setFlagsFromString(`--heap-growing-percent=${percent}`);
 }
 
@@ -32,20 +32,20 @@ const keptTicks: object[] = [];
  * Keeps the object of one `process.nextTick` alive. Otherwise an idle process can collect the
  * hidden class of such objects, and each later tick takes about five times as long.
  */
-export function keepTicksQuick(): void {
+export function keepNextTickOptimized(): void {
   process.nextTick(() => keptTicks.push(executionAsyncResource()));
 }
 
 /** Lets the heap grow less as it gets larger, for as long as the process runs. */
-export function fitCollector(memoryBytes: number, clock: Clock): void {
+export function adaptGcToHeap(memoryBytes: number, clock: Clock): void {
   const { least, most } = growthPercent;
   const percent = (100 * growthShare * memoryBytes) / getHeapStatistics().used_heap_size;
-  settleCollector(Math.round(Math.max(least, Math.min(most, percent))));
+  configureGc(Math.round(Math.max(least, Math.min(most, percent))));
   // From Node.js 24 on, the young generation alone would grow to 128 MiB.
   const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");
   const mayGrow = (young?.space_size ?? 0) < youngShare * memoryBytes;
   setFlagsFromString(`--semi-space-growth-factor=${mayGrow ? 2 : 1}`);
-  clock.setTimer(fitMs, () => fitCollector(memoryBytes, clock));
+  clock.setTimer(fitMs, () => adaptGcToHeap(memoryBytes, clock));
 }
 
 const tight = {

@@ -6,19 +6,19 @@
 import { join } from "node:path";
 
 import { entriesAfter } from "../../restore/held-entries.js";
-import { tryEntries } from "../../restore/trial.js";
+import { dryRunEntries } from "../../restore/trial.js";
 import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
-import type { HeldState } from "../../storage/inspect/inspect-report.js";
+import type { StoredState } from "../../storage/inspect/inspect-report.js";
 import { inspectDirectory } from "../../storage/inspect/inspect.js";
 import { exitCodes } from "../surroundings.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 import { warnIfRunning } from "./lock-holder.js";
 import { badEntryLines } from "./recover-lines.js";
 
 /** Prints a summary of the directory, and the damage on standard error. */
-export async function inspect(directory: string, surroundings: Surroundings): Promise<number> {
+export async function inspect(directory: string, surroundings: ProcessContext): Promise<number> {
   const { print, complain } = surroundings;
   warnIfRunning(directory, surroundings);
   const { lines, faults, held } = await inspectDirectory(directory).catch((error: unknown) => {
@@ -42,12 +42,16 @@ export async function inspect(directory: string, surroundings: Surroundings): Pr
 /** @returns True if an entry can't be applied. */
 async function inspectEntries(
   directory: string,
-  { raft, checkpoint = emptyCheckpoint }: HeldState,
-  { clock, print, complain }: Surroundings,
+  { raft, checkpoint = emptyCheckpoint }: StoredState,
+  { clock, print, complain }: ProcessContext,
 ): Promise<boolean> {
   if (raft === undefined || raft.places.lastIndex <= checkpoint.appliedIndex) return false;
   const disk = new NodeDisk(directory, "read");
-  const trial = await tryEntries({ disk, clock }, checkpoint, entriesAfter(disk, raft, checkpoint));
+  const trial = await dryRunEntries(
+    { disk, clock },
+    checkpoint,
+    entriesAfter(disk, raft, checkpoint),
+  );
   switch (trial.kind) {
     case "applied":
       print("Raft log: all entries after the checkpoint can be applied");

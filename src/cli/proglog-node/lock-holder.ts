@@ -10,7 +10,7 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 
 import { lockFile } from "../../storage/disk/node-disk.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 
 /** A line such as `1: POSIX  ADVISORY  WRITE 4711 fe:00:131073 0 EOF`. */
 const lockPattern = /^\d+: POSIX +\S+ +WRITE +(\d+) +([\da-f]+):([\da-f]+):(\d+) /gm;
@@ -18,7 +18,7 @@ const lockPattern = /^\d+: POSIX +\S+ +WRITE +(\d+) +([\da-f]+):([\da-f]+):(\d+)
 /** Warns if a running node uses the directory. The files can then change while they are read. */
 export function warnIfRunning(
   dataDir: string,
-  { readFile, complain }: Pick<Surroundings, "readFile" | "complain">,
+  { readFile, complain }: Pick<ProcessContext, "readFile" | "complain">,
 ): void {
   const holder = holderOf(dataDir, readFile);
   if (holder === undefined) return;
@@ -26,7 +26,7 @@ export function warnIfRunning(
   complain(`${what}. Stop it before you rely on this report.`);
 }
 
-function holderOf(dataDir: string, readFile: Surroundings["readFile"]): string | undefined {
+function holderOf(dataDir: string, readFile: ProcessContext["readFile"]): string | undefined {
   try {
     const { dev, ino } = statSync(join(dataDir, lockFile), { bigint: true });
     const major = ((dev >> 8n) & 0xfffn) | ((dev >> 32n) & ~0xfffn);

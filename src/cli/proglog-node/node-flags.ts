@@ -10,7 +10,7 @@ import { resolveOptions } from "../../agent/options/option-sources.js";
 import type { ResolvedOptions } from "../../agent/options/option-sources.js";
 import { optionGroups } from "../../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../../agent/options/options.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 
 /** The arguments of a command as yargs split them. */
 export type SplitArguments = Readonly<Record<string, unknown>>;
@@ -57,7 +57,7 @@ export function readFlags<Rows extends OptionRows>(
 }
 
 /** Decides the options of a node from its flags and surroundings. @throws UsageError */
-export function optionsFrom(split: SplitArguments, surroundings: Surroundings): ResolvedOptions {
+export function optionsFrom(split: SplitArguments, surroundings: ProcessContext): ResolvedOptions {
   const { env, hostname, readFile, memoryBytes } = surroundings;
   const argv = Object.fromEntries(optionKeys.map(flagOf).map((flag) => [flag, split[flag]]));
   return resolveOptions({ argv, env, hostname, readFile, memoryBytes });

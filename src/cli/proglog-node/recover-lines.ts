@@ -5,9 +5,9 @@
 import { join } from "node:path";
 
 import type { DroppedEntries } from "../../restore/dropped-entries.js";
-import type { NamedReach, Reach } from "../../restore/held-logs.js";
+import type { LogExtent, NamedLogExtent } from "../../restore/held-logs.js";
 import type { Recovered } from "../../restore/recover.js";
-import type { Comparison, Survey } from "../../restore/survivors.js";
+import type { Comparison, NodeReport } from "../../restore/survivors.js";
 import { counted } from "../../service/explain/types.js";
 import { badEntryPage, badEntryText } from "../../storage/entry-error.js";
 import type { BadEntry } from "../../storage/entry-error.js";
@@ -16,10 +16,10 @@ import type { BadEntry } from "../../storage/entry-error.js";
 const shownLogsMax = 20;
 
 /** Describes one directory. */
-export function surveyLines(survey: Survey): string[] {
+export function nodeReportLines(survey: NodeReport): string[] {
   const { directory, nodeId, name, clusterId, role, term, voters, learners, damage } = survey;
   const { lastIndex, lastTerm, commitIndex, logs = [] } = survey;
-  const names = (members: Survey["voters"]): string =>
+  const names = (members: NodeReport["voters"]): string =>
     members.length === 0 ? "none" : members.map((member) => member.name).join(", ");
   const place = role === "none" ? "not a member of its cluster" : `a ${role}`;
   return [
@@ -53,7 +53,7 @@ export function badEntryLines(entry: BadEntry): string[] {
 }
 
 /** What a recovery gives up of the things that this directory still has. */
-export function droppedLines(survey: Survey): string[] {
+export function droppedLines(survey: NodeReport): string[] {
   const { dropped, stranded, lastIndex } = survey;
   const readable = "entries after the damage that can still be read";
   return [
@@ -67,11 +67,11 @@ export function droppedLines(survey: Survey): string[] {
   ];
 }
 
-function hasRaftDamage({ damage }: Survey): boolean {
+function hasRaftDamage({ damage }: NodeReport): boolean {
   return damage.some(({ file }) => /^raft\b/.test(file));
 }
 
-function entryLines(what: string, dropped: DroppedEntries, { logs = [] }: Survey): string[] {
+function entryLines(what: string, dropped: DroppedEntries, { logs = [] }: NodeReport): string[] {
   const { erasureCount, unreadableCount } = dropped;
   const kinds = Object.entries(dropped.kinds).map(([kind, count]) => `${count} of kind ${kind}`);
   const names = new Map(logs.map(({ id, name }) => [id, name])).set(0, "default");
@@ -88,7 +88,7 @@ function entryLines(what: string, dropped: DroppedEntries, { logs = [] }: Survey
   ];
 }
 
-function reachText({ startOffset, endOffset, endOffsetMax }: Reach): string {
+function reachText({ startOffset, endOffset, endOffsetMax }: LogExtent): string {
   const next =
     endOffset === endOffsetMax
       ? String(endOffset)
@@ -96,7 +96,7 @@ function reachText({ startOffset, endOffset, endOffsetMax }: Reach): string {
   return `from offset ${String(startOffset)}; the next offset is ${next}`;
 }
 
-function logLines(logs: readonly NamedReach[]): string[] {
+function logLines(logs: readonly NamedLogExtent[]): string[] {
   return firstLogs(logs.map((log) => `${log.name}: ${reachText(log)}`));
 }
 
@@ -160,7 +160,7 @@ export function backupLines({
   ];
 }
 
-function lossLines({ endOffset, logs }: Survey): string[] {
+function lossLines({ endOffset, logs }: NodeReport): string[] {
   const from = String(endOffset);
   if (logs?.length === 0) return [`From offset ${from} on, records may be missing.`];
   return [

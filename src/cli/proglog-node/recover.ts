@@ -15,20 +15,20 @@ import type { Argv } from "yargs";
 import { whyNotBefore } from "../../restore/dropped-entries.js";
 import { recover } from "../../restore/recover.js";
 import type { Recovered } from "../../restore/recover.js";
-import { compare, isFurther, parseSurveys, surveyOf } from "../../restore/survivors.js";
-import type { Survey } from "../../restore/survivors.js";
+import { compare, isFurther, nodeReportOf, parseNodeReports } from "../../restore/survivors.js";
+import type { NodeReport } from "../../restore/survivors.js";
 import { nodeOptions } from "../../agent/options/options.js";
-import { keepingOwner } from "../../agent/owners.js";
+import { preservingOwner } from "../../agent/owners.js";
 import { UsageError } from "../../common/usage-error.js";
 import { StartError } from "../../agent/start-error.js";
 import { systemRandom } from "../../common/system.js";
-import { LevelCheckpointStore } from "../../storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../storage/checkpoint/level-checkpoint.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
 import { inspectDirectory } from "../../storage/inspect/inspect.js";
 import { integerOf, textsOf } from "../proglog/flags.js";
 import { exitCodes } from "../surroundings.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 import { warnIfRunning } from "./lock-holder.js";
 import type { SplitArguments } from "./node-flags.js";
 import {
@@ -36,7 +36,7 @@ import {
   badEntryLines,
   doneLines,
   droppedLines,
-  surveyLines,
+  nodeReportLines,
   verdictLines,
 } from "./recover-lines.js";
 
@@ -111,19 +111,19 @@ export function recoverOptions(split: SplitArguments): RecoverOptions {
 /** Runs the command. @throws UsageError, StartError, DamageError, ProglogError */
 export async function runRecover(
   options: RecoverOptions,
-  surroundings: Surroundings,
+  surroundings: ProcessContext,
 ): Promise<number> {
   const reported = options.peerReports.flatMap((path) => readReport(path, surroundings));
   if (options.isDryRun) return dryRun(options, reported, surroundings);
   const [dataDir = ""] = options.dataDirs;
-  return keepingOwner(dataDir, async () => realRun(dataDir, options, reported, surroundings));
+  return preservingOwner(dataDir, async () => realRun(dataDir, options, reported, surroundings));
 }
 
 async function realRun(
   dataDir: string,
   options: RecoverOptions,
-  reported: readonly Survey[],
-  surroundings: Surroundings,
+  reported: readonly NodeReport[],
+  surroundings: ProcessContext,
 ): Promise<number> {
   const disk = await diskOf(dataDir);
   const lock = await disk.lock().catch(cannotLock);
@@ -145,7 +145,7 @@ async function realRun(
 async function recoverAt(
   disk: NodeDisk,
   { acceptsDamage, beforeEntry }: RecoverOptions,
-  { clock, hostname }: Surroundings,
+  { clock, hostname }: ProcessContext,
 ): Promise<Recovered> {
   const { raftLogFileBytes } = nodeOptions({}, hostname);
   const path = join(disk.rootDirectory, "checkpoint");
@@ -156,18 +156,18 @@ async function recoverAt(
     raftLogFileBytes,
     acceptsDamage,
     beforeEntry,
-    openCheckpoints: async () => LevelCheckpointStore.open(path),
+    openCheckpoints: async () => LevelDbCheckpointStore.open(path),
   });
 }
 
 async function dryRun(
   options: RecoverOptions,
-  reported: readonly Survey[],
-  surroundings: Surroundings,
+  reported: readonly NodeReport[],
+  surroundings: ProcessContext,
 ): Promise<number> {
   const { print } = surroundings;
   const { dataDirs, isJsonPrinted, beforeEntry } = options;
-  const here: Survey[] = [];
+  const here: NodeReport[] = [];
   for (const dataDir of dataDirs) {
     await diskOf(dataDir);
     warnIfRunning(dataDir, surroundings);
@@ -182,14 +182,14 @@ async function dryRun(
     const verdict = { recover: best?.nodeId ?? null, missing, isComplete };
     print(JSON.stringify({ directories: comparison.order, ...verdict }));
   } else {
-    for (const line of comparison.order.flatMap(surveyLines)) print(line);
+    for (const line of comparison.order.flatMap(nodeReportLines)) print(line);
     for (const line of verdictLines(comparison)) print(line);
   }
   return exitCodes.asAsked;
 }
 
 /** Removes duplicates. @throws UsageError if the nodes are from different clusters. */
-function distinct(surveys: readonly Survey[]): Survey[] {
+function distinct(surveys: readonly NodeReport[]): NodeReport[] {
   const clusters = new Set(surveys.map(({ clusterId }) => clusterId));
   if (clusters.size > 1) {
     const ids = [...clusters].map(String).join(", ");
@@ -218,32 +218,32 @@ function cannotLock(error: unknown): never {
 async function surveyAt(
   dataDir: string,
   { beforeEntry }: RecoverOptions,
-  { clock }: Surroundings,
-): Promise<Survey> {
+  { clock }: ProcessContext,
+): Promise<NodeReport> {
   const inspection = await inspectDirectory(dataDir);
   const disk = new NodeDisk(dataDir, "read");
-  const survey = await surveyOf(resolve(dataDir), { disk, clock, beforeEntry }, inspection);
+  const survey = await nodeReportOf(resolve(dataDir), { disk, clock, beforeEntry }, inspection);
   if (survey !== undefined) return survey;
   const [first] = inspection.faults;
   const why = first === undefined ? "It has no identity" : `${first.file}: ${first.what}`;
   throw new StartError(`Can't recover ${dataDir}. ${why}.`);
 }
 
-function readReport(path: string, { readFile }: Surroundings): Survey[] {
+function readReport(path: string, { readFile }: ProcessContext): NodeReport[] {
   let text: string;
   try {
     text = readFile(path);
   } catch (error) {
     throw new UsageError(`Can't read the report ${path}.`, { cause: error });
   }
-  const surveys = parseSurveys(text);
+  const surveys = parseNodeReports(text);
   if (surveys !== undefined) return surveys;
   const wanted = "the output of proglog-node recover --dry-run --json";
   throw new UsageError(`${path} isn't a report. Use ${wanted}.`);
 }
 
 /** @throws UsageError if `--before-entry` doesn't fit; StartError if a kept entry would fail. */
-function checkEntries(survey: Survey, { beforeEntry }: RecoverOptions): void {
+function checkEntries(survey: NodeReport, { beforeEntry }: RecoverOptions): void {
   const refusal = beforeEntry === undefined ? undefined : whyNotBefore(beforeEntry, survey);
   if (refusal !== undefined) throw new UsageError(refusal);
   if (survey.badEntry === undefined) return;
@@ -252,8 +252,8 @@ function checkEntries(survey: Survey, { beforeEntry }: RecoverOptions): void {
 
 /** @throws StartError if another node is a better choice, or if this one is damaged. */
 function checkFit(
-  survey: Survey,
-  reported: readonly Survey[],
+  survey: NodeReport,
+  reported: readonly NodeReport[],
   { acceptsDamage }: RecoverOptions,
 ): void {
   distinct([survey, ...reported]);
@@ -275,10 +275,10 @@ function checkFit(
 
 /** @throws UsageError unless someone types the id of the cluster. */
 async function confirm(
-  survey: Survey,
-  reported: readonly Survey[],
+  survey: NodeReport,
+  reported: readonly NodeReport[],
   { confirmed, isJsonPrinted }: RecoverOptions,
-  { ask, print, complain }: Surroundings,
+  { ask, print, complain }: ProcessContext,
 ): Promise<void> {
   const { clusterId } = survey;
   if (clusterId === null) throw new UsageError("The node doesn't belong to a cluster yet.");
@@ -298,7 +298,10 @@ async function confirm(
     throw new UsageError(`This needs a confirmation. ${remedy}.`);
   }
   if (!isJsonPrinted) {
-    for (const line of [...surveyLines(survey), ...verdictLines(compare([survey, ...reported]))])
+    for (const line of [
+      ...nodeReportLines(survey),
+      ...verdictLines(compare([survey, ...reported])),
+    ])
       print(line);
   }
   const lost =

@@ -9,10 +9,10 @@ import { sleep } from "../../common/clock.js";
 import type { LogLevel, Logger, ProcessLogger } from "../../observability/logger.js";
 import { createLogger, readableFormat } from "../../observability/process-logger.js";
 import { exitCodes } from "../surroundings.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 import { messageOf } from "../usage.js";
-import { collectBuffers, fitCollector, keepTicksQuick, settleCollector } from "./gc-tuning.js";
-import { harmlessInColor } from "../terminal-text.js";
+import { adaptGcToHeap, collectBuffers, configureGc, keepNextTickOptimized } from "./gc-tuning.js";
+import { escapeKeepingColor } from "../terminal-text.js";
 import { LogOutput } from "./log-output.js";
 import type { StopRequest } from "./stop-request.js";
 
@@ -44,7 +44,7 @@ export interface Started {
 }
 
 /** Runs a service, and resolves with the exit code after everything has been closed. */
-export async function runService(service: Service, surroundings: Surroundings): Promise<number> {
+export async function runService(service: Service, surroundings: ProcessContext): Promise<number> {
   const { what, name } = service;
   const hasColors = (surroundings.env["NO_COLOR"] ?? "") === "";
   const format = surroundings.isTerminal ? await readableFormat(hasColors) : undefined;
@@ -52,7 +52,7 @@ export async function runService(service: Service, surroundings: Surroundings): 
   const logger = createLogger({
     level: service.logLevel,
     clock: surroundings.clock,
-    format: format && ((line) => harmlessInColor(format(line))),
+    format: format && ((line) => escapeKeepingColor(format(line))),
     fields: { [what]: name },
     destination: output,
   });
@@ -66,24 +66,24 @@ export async function runService(service: Service, surroundings: Surroundings): 
     surroundings.complain(`The ${what} crashed: ${messageOf(error)}`);
     surroundings.exit(exitCodes.couldNotRun);
   });
-  settleCollector();
-  keepTicksQuick();
+  configureGc();
+  keepNextTickOptimized();
   if (service.memoryBytes > 0) {
-    fitCollector(service.memoryBytes, surroundings.clock);
+    adaptGcToHeap(service.memoryBytes, surroundings.clock);
     collectBuffers(service.memoryBytes, surroundings.clock);
   }
   const stop = surroundings.listenForStop();
-  const ending = new Ending(service, logger, surroundings, stop);
+  const ending = new Lifecycle(service, logger, surroundings, stop);
   const code = await ending.run();
   await Promise.race([output.idle(), sleep(surroundings.clock, lastLinesMs)]);
   return code;
 }
 
 /** Runs a service until it has stopped, the user forces the end, or the shutdown takes too long. */
-class Ending {
+class Lifecycle {
   readonly #service: Service;
   readonly #logger: ProcessLogger;
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: ProcessContext;
   readonly #stop: StopRequest;
   /** Resolves when the service has to end. The shutdown timeout starts then. */
   readonly #due: Promise<void>;
@@ -92,7 +92,7 @@ class Ending {
   constructor(
     service: Service,
     logger: ProcessLogger,
-    surroundings: Surroundings,
+    surroundings: ProcessContext,
     stop: StopRequest,
   ) {
     this.#service = service;

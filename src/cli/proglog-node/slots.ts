@@ -9,11 +9,11 @@ import { openVolume } from "../../agent/slots/start.js";
 import type { Slot } from "../../agent/slots/volume.js";
 import { UsageError } from "../../common/usage-error.js";
 import { exitCodes } from "../surroundings.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 
 export async function listSlots(
   flag: string | undefined,
-  { env, print, complain }: Surroundings,
+  { env, print, complain }: ProcessContext,
 ): Promise<number> {
   const slotsDir = flag ?? env[environmentNameOf("slotsDir")] ?? "";
   if (slotsDir === "") throw new UsageError("slots needs --slots-dir.");

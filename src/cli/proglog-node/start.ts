@@ -8,26 +8,26 @@ import { join } from "node:path";
 
 import type { ResolvedOptions } from "../../agent/options/option-sources.js";
 import type { NodeOptions } from "../../agent/options/options.js";
-import { keepingOwner } from "../../agent/owners.js";
+import { preservingOwner } from "../../agent/owners.js";
 import type { RunningNode } from "../../agent/running-node.js";
 import { present } from "../../common/assert.js";
 import type { Logger } from "../../observability/logger.js";
-import type { Surroundings } from "../surroundings.js";
+import type { ProcessContext } from "../surroundings.js";
 import { runService } from "./service-life.js";
 import type { Started } from "./service-life.js";
 
 /** Runs the node, and resolves with the exit code after everything has been closed. */
 export async function start(
   resolved: ResolvedOptions,
-  surroundings: Surroundings,
+  surroundings: ProcessContext,
 ): Promise<number> {
   const { dataDir } = resolved.values;
   const work = async (): Promise<number> => run(resolved, surroundings);
   // A new node belongs to the user that starts it.
-  return existsSync(join(dataDir, "identity.json")) ? keepingOwner(dataDir, work) : work();
+  return existsSync(join(dataDir, "identity.json")) ? preservingOwner(dataDir, work) : work();
 }
 
-async function run(resolved: ResolvedOptions, surroundings: Surroundings): Promise<number> {
+async function run(resolved: ResolvedOptions, surroundings: ProcessContext): Promise<number> {
   const { values, warnings } = resolved;
   const { nodeName, logLevel, memoryBytes, shutdownTimeoutMs, slotsDir } = values;
   return runService(

@@ -10,7 +10,7 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../common/usage-error.js";
 import type { Client } from "../../client/client.js";
-import { movedWarning, strangerWarning } from "../../client/core/cluster-rules.js";
+import { foreignClusterWarning, movedWarning } from "../../client/core/cluster-rules.js";
 import { withState } from "../../common/traceparent.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import {
@@ -27,7 +27,7 @@ import { exitCodeMeanings, exitCodeOf, exitCodes } from "./exit-codes.js";
 import { addConnectionFlags, connectionOf, globalGroup, logAdvice } from "./flags.js";
 import type { Connection } from "./flags.js";
 import { Output } from "./output.js";
-import type { ProglogSurroundings } from "./surroundings.js";
+import type { ProglogContext } from "./surroundings.js";
 
 const columns = 80;
 
@@ -60,7 +60,7 @@ interface Chosen {
 /** Runs the command that the arguments name, and resolves with the exit code of the process. */
 export async function runProglog(
   args: readonly string[],
-  surroundings: ProglogSurroundings,
+  surroundings: ProglogContext,
 ): Promise<number> {
   let chosen: Chosen | undefined;
   let help = "proglog --help";
@@ -80,7 +80,7 @@ export async function runProglog(
  */
 async function decide(
   given: readonly string[],
-  { env, version }: ProglogSurroundings,
+  { env, version }: ProglogContext,
   onCommand: (name: string) => void,
 ): Promise<Chosen | undefined> {
   let chosen: Chosen | undefined;
@@ -239,7 +239,7 @@ function addCommand(
 
 async function runChosen(
   { run, connection }: Chosen,
-  surroundings: ProglogSurroundings,
+  surroundings: ProglogContext,
 ): Promise<number> {
   const { servers, secrets, discovery, timeoutMs, logName } = connection;
   const { clock, complain, stdout } = surroundings;
@@ -262,7 +262,7 @@ async function runChosen(
       deliveryTimeoutMs: timeoutMs,
       // For all other warnings, the commands have notes of their own, which name their flags.
       onWarning: (message) => {
-        if (message.startsWith(strangerWarning) || message.startsWith(movedWarning))
+        if (message.startsWith(foreignClusterWarning) || message.startsWith(movedWarning))
           complain(message);
       },
       // A script's tracing tool sets these variables for the commands that it runs.

@@ -11,7 +11,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Output } from "./output.js";
-import type { ProglogSurroundings } from "./surroundings.js";
+import type { ProglogContext } from "./surroundings.js";
 
 /** The client, the flags and the output of a command. */
 export interface Session {
@@ -30,7 +30,7 @@ export interface Session {
   readonly timeoutMs: number;
   /** Aborts at the first signal. */
   readonly stopping: AbortSignal;
-  readonly surroundings: ProglogSurroundings;
+  readonly surroundings: ProglogContext;
 }
 
 /** Runs a command and resolves with its exit code. @throws ProglogError if it fails. */

@@ -14,7 +14,7 @@ import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, logAdvice, logFlag } from "./flags.js";
 import { notePartition } from "./topics/partition-notes.js";
-import { harmless } from "./queue-lines.js";
+import { escapeLine } from "./queue-lines.js";
 import { tableLines } from "./table.js";
 
 type Action =
@@ -97,7 +97,7 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     if (action.type === "list") {
       const cursors = await (action.isAll ? client.allCursors(limits) : log.cursors(limits));
       const lines = isJsonPrinted ? [JSON.stringify(cursors)] : cursorLines(cursors, action.isAll);
-      for (const line of lines) await output.line(harmless(line));
+      for (const line of lines) await output.line(escapeLine(line));
       if (action.isAll && !isJsonPrinted && cursors.some(({ group }) => group !== undefined)) {
         surroundings.complain(`A Kafka group has a cursor in each partition. ${groupsAdvice}`);
       }

@@ -10,7 +10,7 @@ import { formatDuration, parseDuration } from "../../common/text/duration.js";
 import { UsageError } from "../../common/usage-error.js";
 import { isToken } from "../../client/core/token.js";
 import type { SecretOptions } from "../../client/grpc/secrets.js";
-import { shownValue } from "../../common/shown-value.js";
+import { formatValue } from "../../common/shown-value.js";
 import { isAddress } from "../../wire/addresses.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 
@@ -111,7 +111,7 @@ export function connectionOf(
   const wrong = servers.find((address) => !isAddress(address));
   if (wrong !== undefined) {
     // A comma may have split a password.
-    const shown = shownValue(given.find((list) => list.includes("@")) ?? wrong);
+    const shown = formatValue(given.find((list) => list.includes("@")) ?? wrong);
     throw new UsageError(`${name} can't be ${shown}; it takes host:port.`);
   }
   const secretOf = (flag: string, name: string): string | undefined =>

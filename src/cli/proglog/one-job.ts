@@ -14,7 +14,7 @@ import { historyLines, jobStatusLines, recordLine, valueText } from "./queue-lin
 /** Prints the JSON or the lines, with escapes for control characters. */
 export type Print = (json: string, lines: readonly string[]) => Promise<void>;
 
-interface Asked {
+interface JobQuery {
   readonly queue: QueueStatus;
   readonly job: number | { readonly key: string };
   readonly waitMs: number | undefined;
@@ -22,7 +22,7 @@ interface Asked {
   readonly results: string | undefined;
 }
 
-export async function showJob(asked: Asked, session: Session, print: Print): Promise<void> {
+export async function showJob(asked: JobQuery, session: Session, print: Print): Promise<void> {
   const { record: stored, ...status } = await statusOf(asked, session);
   const hasEvent = status.state === "finished" && asked.queue.events != null;
   const record = stored ?? (hasEvent ? await resultOf(asked, status.offset, session) : undefined);
@@ -35,7 +35,7 @@ export async function showJob(asked: Asked, session: Session, print: Print): Pro
   );
 }
 
-export async function showHistory(asked: Asked, session: Session, print: Print): Promise<void> {
+export async function showHistory(asked: JobQuery, session: Session, print: Print): Promise<void> {
   const { queue, job } = asked;
   if (queue.events == null) {
     const remedy = `Turn them on: proglog queues set ${queue.name} --log ${queue.log} --events LOG`;
@@ -51,7 +51,7 @@ export async function showHistory(asked: Asked, session: Session, print: Print):
 }
 
 async function statusOf(
-  { queue: { log, name }, job, waitMs, results }: Asked,
+  { queue: { log, name }, job, waitMs, results }: JobQuery,
   { client, timeoutMs, stopping: signal }: Session,
 ) {
   const limits = { timeoutMs, signal };
@@ -70,7 +70,7 @@ async function statusOf(
 }
 
 async function historyOf(
-  { queue }: Asked,
+  { queue }: JobQuery,
   offset: number,
   { client, timeoutMs, stopping: signal }: Session,
 ) {
@@ -82,7 +82,7 @@ async function historyOf(
 
 /** The job's state is worth showing even if the token or retention keeps its result away. */
 async function resultOf(
-  asked: Asked,
+  asked: JobQuery,
   offset: number,
   session: Session,
 ): Promise<ConsumedRecord | undefined> {

@@ -4,14 +4,14 @@
  */
 import type { Timer } from "../../common/clock.js";
 import { clearLine } from "../terminal-text.js";
-import type { ProglogSurroundings } from "./surroundings.js";
+import type { ProglogContext } from "./surroundings.js";
 
 /** Commands that take less than this show no progress. */
 const patienceMs = 1000;
 const intervalMs = 250;
 
 export class Progress {
-  readonly #surroundings: ProglogSurroundings;
+  readonly #surroundings: ProglogContext;
   readonly #text: () => string;
   #timer: Timer | undefined;
   #isShown = false;
@@ -19,7 +19,7 @@ export class Progress {
   #isInWay = false;
 
   /** @param text Returns what to show. */
-  constructor(surroundings: ProglogSurroundings, text: () => string) {
+  constructor(surroundings: ProglogContext, text: () => string) {
     this.#surroundings = surroundings;
     this.#text = text;
   }

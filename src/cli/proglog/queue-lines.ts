@@ -17,7 +17,7 @@ import { settingLines } from "./queue-flags.js";
 import { logRecordOf } from "./records/consume.js";
 import { tableLines } from "./table.js";
 
-export { harmless } from "../terminal-text.js";
+export { escapeLine } from "../terminal-text.js";
 
 function ageOf({ waiting, oldestMs }: QueueStatus): string {
   const unitMs = [3_600_000, 60_000].find((ms) => oldestMs >= 2 * ms) ?? 1000;

@@ -30,8 +30,8 @@ import { showHistory, showJob } from "./one-job.js";
 import type { Print } from "./one-job.js";
 import { notePartition, noteQueues } from "./topics/partition-notes.js";
 import {
+  escapeLine,
   finishedLine,
-  harmless,
   jobJson,
   jobLine,
   queueLines,
@@ -110,7 +110,7 @@ export const queuesCommand: ProglogCommand = {
     return async (session) => {
       const print: Print = async (json, lines) => {
         for (const line of isOn(split, "json") ? [json] : lines) {
-          await session.output.line(harmless(line));
+          await session.output.line(escapeLine(line));
         }
       };
       const hasLog = plan.hasLog || (session.surroundings.env["PROGLOG_LOG"] ?? "") !== "";

@@ -29,8 +29,8 @@ import {
 } from "./flags.js";
 import { isJson } from "./json-lines.js";
 import { notePartition } from "./topics/partition-notes.js";
-import { harmless, valueText } from "./queue-lines.js";
-import { fewAtOnce } from "../../common/few-at-once.js";
+import { escapeLine, valueText } from "./queue-lines.js";
+import { mapConcurrent } from "../../common/few-at-once.js";
 import { tableLines } from "./table.js";
 
 const setFlags = {
@@ -77,7 +77,7 @@ export const schedulesCommand: ProglogCommand = {
     return async (session) => {
       const [result, lines] = await step(session);
       for (const line of isOn(split, "json") ? [JSON.stringify(result)] : lines) {
-        await session.output.line(harmless(line));
+        await session.output.line(escapeLine(line));
       }
       if (!isOn(split, "all")) await notePartition(session);
       return exitCodes.done;
@@ -172,7 +172,7 @@ async function list(
   const schedules =
     some.length > listedValues.countMax
       ? some
-      : await fewAtOnce(some, async (one) => (await withContent(one, session)) ?? one);
+      : await mapConcurrent(some, async (one) => (await withContent(one, session)) ?? one);
   const rows = [titles, ...schedules.map((schedule) => rowOf(schedule, listedValues.lengthMax))];
   const hasOthers = schedules.some(({ log }) => log !== logName);
   return [schedules, tableLines(hasOthers ? rows : rows.map((row) => row.slice(1)))];
@@ -181,7 +181,7 @@ async function list(
 /** Leaves out the logs that the token may not read, and those that are deleted meanwhile. */
 async function allSchedules({ client, timeoutMs, stopping: signal }: Session): Promise<Schedule[]> {
   const limits = { timeoutMs, signal };
-  const lists = await fewAtOnce(await client.logs(limits), async ({ name }) => {
+  const lists = await mapConcurrent(await client.logs(limits), async ({ name }) => {
     try {
       return await client.log(name).schedules(limits);
     } catch (error) {

@@ -14,7 +14,7 @@ import { counted, countedEntries, timeText } from "../../service/explain/types.j
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn } from "./flags.js";
-import { harmless } from "./queue-lines.js";
+import { escapeLine } from "./queue-lines.js";
 import { memberLines } from "./members/member-lines.js";
 
 /** How long the status waits for the list of logs, and an explanation for that of members. */
@@ -103,7 +103,7 @@ export function explanationLines(
       : summary;
   const lines = [opening, ...(bucket === undefined ? [] : [bucketLine(bucket)])];
   for (const { severity, code, detail, action, member } of findings) {
-    lines.push("", harmless(`${severity}: ${detail} (${code})`));
+    lines.push("", escapeLine(`${severity}: ${detail} (${code})`));
     if (member !== null && label(member) !== member.name) lines.push(`  Member: ${label(member)}`);
     if (action !== "") lines.push(`  ${action}`);
   }
@@ -122,7 +122,7 @@ function bucketLine({ address, backupLagMs, pendingBytes }: BucketStatus): strin
   const lag = backupLagMs === 0 ? "up to date" : `${timeText(backupLagMs ?? 0)} behind`;
   const backup = backupLagMs === null ? "The leader reports no backup." : `The backup is ${lag}.`;
   const pending = pendingBytes ? ` ${pendingBytes} bytes of segments aren't uploaded yet.` : "";
-  return harmless(`The bucket is ${address}. ${backup}${pending}`);
+  return escapeLine(`The bucket is ${address}. ${backup}${pending}`);
 }
 
 function summaryLines(status: ClusterStatus, logs: LogDescription[] | undefined): string[] {

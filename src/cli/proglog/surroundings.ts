@@ -11,7 +11,7 @@ import type { Random } from "../../common/random.js";
 import type { StopRequest } from "../proglog-node/stop-request.js";
 import type { StandardOutput } from "../standard-output.js";
 
-export interface ProglogSurroundings extends StandardOutput {
+export interface ProglogContext extends StandardOutput {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly version: string;
   readonly hostname: string;

@@ -6,7 +6,7 @@ import type { Finding } from "../../common/api/cluster-status.js";
 import { sleep } from "../../common/clock.js";
 import type { Session } from "./command.js";
 import type { Progress } from "./progress.js";
-import { harmless } from "./queue-lines.js";
+import { escapeLine } from "./queue-lines.js";
 
 const lookMs = 5000;
 
@@ -35,7 +35,7 @@ async function watch(session: Session, wait: Wait, signal: AbortSignal): Promise
     if (told.has(subject) || signal.aborted) return;
     told.add(subject);
     wait.progress?.hide();
-    session.surroundings.complain(harmless(line));
+    session.surroundings.complain(escapeLine(line));
   };
   for (let furthest = 0; ;) {
     await sleep(session.clock, lookMs, signal);

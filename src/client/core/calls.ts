@@ -16,20 +16,20 @@ import type { In, Name, Out } from "../../common/api/operations.js";
 import { nextTurn } from "../../common/callbacks.js";
 import type { Clock } from "../../common/clock.js";
 import type { ProglogError } from "../../common/errors.js";
-import { FewMap, FewSet } from "../../common/few.js";
+import { SmallMap, SmallSet } from "../../common/few.js";
 import type { Random } from "../../common/random.js";
 import { Semaphore } from "../../common/semaphore.js";
 import type { OpenAppends } from "./appends/append-order.js";
 import { UnknownOutcomes } from "./appends/unknown-outcomes.js";
 import type { SharedAppend } from "./cursors/offers.js";
 import { beforeChange, closedError } from "./errors.js";
-import type { Hold } from "./open-calls.js";
+import type { ProcessKeepAlive } from "./open-calls.js";
 import { refuseUnknownOptions } from "./options/known-options.js";
 import { checkTimeout } from "./options/read-options.js";
 import type { Consistency } from "./options/read-options.js";
 import { withRetries } from "./retries.js";
 import type { Deadline, Route, Rules, Try } from "./retries.js";
-import { pastFaults } from "./server-faults.js";
+import { skipFaultyServers } from "./server-faults.js";
 import { withTicket } from "./tickets.js";
 
 /** Options of a call that appends no records. */
@@ -70,17 +70,22 @@ export interface Transport {
   /** Makes one try. @throws ProglogError; the signal's reason. */
   call<N extends ClientName>(server: string, name: N, request: In<N>, one: Try): Promise<Out<N>>;
   /** Finds the id of a log, with retries. Unless the read is `local`, the leader confirms it. */
-  idOf(log: string, consistency: Consistency, limits: Deadline, hear?: Hear): Promise<number>;
+  idOf(
+    log: string,
+    consistency: Consistency,
+    limits: Deadline,
+    hear?: LogInfoListener,
+  ): Promise<number>;
 }
 
 /** Hears how many partitions the topic of a log has, and its settings if the answer has them. */
-export type Hear = (partitions: number, settings?: LogSettings) => void;
+export type LogInfoListener = (partitions: number, settings?: LogSettings) => void;
 
 /**
  * Wraps the promise of each call. A simulation uses it to advance time while a caller waits. With
  * `follow`, the program may not be waiting for it.
  */
-export type Attend = <T>(work: Promise<T>, kind?: "follow") => Promise<T>;
+export type CallWrapper = <T>(work: Promise<T>, kind?: "follow") => Promise<T>;
 
 export interface CallsParts {
   readonly transport: Transport;
@@ -88,8 +93,8 @@ export interface CallsParts {
   readonly random: Random;
   readonly readTimeoutMs: number;
   readonly deliveryTimeoutMs: number;
-  readonly hold?: Hold | undefined;
-  readonly attend?: Attend | undefined;
+  readonly hold?: ProcessKeepAlive | undefined;
+  readonly attend?: CallWrapper | undefined;
   /** Calls the handler of each job. A simulation uses it to wait for the handler's real I/O. */
   readonly attendHandler?: ((handle: () => unknown) => unknown) | undefined;
   readonly onWarning?: ((message: string) => void) | undefined;
@@ -107,7 +112,7 @@ export interface OpenCall {
 
 export class Calls {
   readonly parts: CallsParts;
-  readonly attend: Attend;
+  readonly attend: CallWrapper;
   readonly features: Features;
   /** After `close()`: the workers that still give back their jobs, and the releases of claims. */
   readonly leaving: Promise<void>[] = [];
@@ -119,11 +124,11 @@ export class Calls {
    */
   readonly lookups = new Semaphore({ placesMax: 32, waitingMax: Infinity });
   /** The atomic appends that haven't ended, each with its parts. */
-  readonly atomics = new FewMap<Promise<unknown>, readonly { readonly log: string }[]>();
+  readonly atomics = new SmallMap<Promise<unknown>, readonly { readonly log: string }[]>();
   /** The same for the transactions and the calls of queues that may still have to append. */
   readonly adds = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
   /** The ordered appends of those logs that have any open. */
-  readonly openAppends = new FewSet<OpenAppends>();
+  readonly openAppends = new SmallSet<OpenAppends>();
   readonly unknownOutcomes = new UnknownOutcomes();
   /** Keeps logs alive for `LogLookup.retain`. */
   readonly retained = new Set<object>();
@@ -131,7 +136,7 @@ export class Calls {
   sendShared: ((append: SharedAppend) => Promise<AtomicReceipt>) | undefined;
   /** True once the cluster has said that it knows the options of single jobs. */
   hasJobOptions = false;
-  readonly #controllers = new FewSet<AbortController>();
+  readonly #controllers = new SmallSet<AbortController>();
   /** At most one, which only `close()` aborts. A new signal is a tenth of a small call's cost. */
   readonly #spare: AbortController[] = [];
   #isClosed = false;
@@ -252,7 +257,7 @@ export class Calls {
     const { transport, clock } = this.parts;
     const waitMs = waitMsOf(name, request);
     const { kind, isSlow, isPage } = operations[name];
-    const route = isPage ? pastFaults(transport.route(true)) : transport.route();
+    const route = isPage ? skipFaultyServers(transport.route(true)) : transport.route();
     const { repeat = operations[name].repeat, tryMsMax } = own;
     return withRetries(
       { clock, route, rules: { kind, isSlow, repeat, tryMsMax, waitMs } },

@@ -8,7 +8,7 @@ import type { ClusterStatus, Explanation } from "../../common/api/cluster-status
 import type { DamageReport } from "../../common/api/damage.js";
 import type { In, Out } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
-import { shownValue } from "../../common/shown-value.js";
+import { formatValue } from "../../common/shown-value.js";
 import type { CallOptions, Calls, ClientName } from "./calls.js";
 import { acceptDamage } from "./keys/damage.js";
 import type { AcceptDamageOptions } from "./keys/damage.js";
@@ -81,7 +81,7 @@ export class ClusterAdmin {
    */
   async addMember(rpcAddr: string, options: CallOptions = {}): Promise<AddedMember> {
     if (!this.#isAddress(rpcAddr)) {
-      throw new ProglogError("invalid-request", `${shownValue(rpcAddr)} isn't host:port.`);
+      throw new ProglogError("invalid-request", `${formatValue(rpcAddr)} isn't host:port.`);
     }
     return this.#change("addMember", { rpcAddr }, options);
   }
@@ -123,7 +123,7 @@ export class ClusterAdmin {
   async transferLeader(id: string | undefined, options: CallOptions = {}): Promise<void> {
     // Over gRPC, an empty id would stand for any voter.
     if (id !== undefined && (typeof id !== "string" || id === "")) {
-      throw new ProglogError("invalid-request", `${shownValue(id)} isn't the id of a member.`);
+      throw new ProglogError("invalid-request", `${formatValue(id)} isn't the id of a member.`);
     }
     await this.#change("transferLeader", { id }, options);
   }

@@ -14,7 +14,7 @@ import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 import { movedWarning, verdictOf } from "./cluster-rules.js";
-import type { Ballot, CastBallot, Standing, Verdict } from "./cluster-rules.js";
+import type { Ballot, CastBallot, KnownCluster, Verdict } from "./cluster-rules.js";
 import type { Deadline } from "./retries.js";
 
 export interface ChoiceParts<Answer extends Ballot> {
@@ -24,7 +24,7 @@ export interface ChoiceParts<Answer extends Ballot> {
   /** The addresses that the cluster has told. They vote only for the cluster in use. */
   readonly told?: () => readonly string[];
   /** Where an earlier object has left off. */
-  readonly standing?: Standing | undefined;
+  readonly standing?: KnownCluster | undefined;
   /** Hears each time that another cluster answers at a told address. */
   readonly onStranger?: (ballot: CastBallot) => void;
   /** Asks a server until the signal aborts. Undefined or an error means that it abstains. */
@@ -105,7 +105,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
   }
 
   /** What the next vote starts from. */
-  get standing(): Standing {
+  get standing(): KnownCluster {
     return { id: this.#isNew ? null : this.#id, formerIds: this.#formerIds };
   }
 

@@ -8,7 +8,7 @@ import { ProglogError } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 
 /** The start of the warning about an address that a client was told. */
-export const strangerWarning = "Another cluster answers at a member's address";
+export const foreignClusterWarning = "Another cluster answers at a member's address";
 
 /** The start of the warning about a change of cluster. */
 export const movedWarning = "The client has moved to another cluster";
@@ -31,7 +31,7 @@ export interface CastBallot extends Ballot {
 }
 
 /** What a client brings into a vote. */
-export interface Standing {
+export interface KnownCluster {
   /** The cluster in use; null for a new client. */
   readonly id: string | null;
   /** The clusters that it never returns to. */
@@ -49,7 +49,7 @@ export interface Verdict {
 }
 
 /** The answers of one cluster. */
-interface Party {
+interface ClusterVotes {
   readonly id: string;
   readonly nodeCount: number;
   readonly hasLeader: boolean;
@@ -59,13 +59,16 @@ interface Party {
 }
 
 /** Counts a vote. The caller decides how long it stays with a cluster that `isReplaced`. */
-export function verdictOf(ballots: readonly CastBallot[], { id, formerIds }: Standing): Verdict {
+export function verdictOf(
+  ballots: readonly CastBallot[],
+  { id, formerIds }: KnownCluster,
+): Verdict {
   const all = partiesOf(
     ballots.filter(
       ({ clusterId, isNamed }) => clusterId === id || (isNamed && !formerIds.includes(clusterId)),
     ),
   );
-  const heirsOf = (party: Party): Party[] =>
+  const heirsOf = (party: ClusterVotes): ClusterVotes[] =>
     all.filter(({ recoveredFrom }) => recoveredFrom.includes(party.id));
   const own = all.find((party) => party.id === id);
   const parties = all.filter((party) => {
@@ -90,7 +93,7 @@ export function verdictOf(ballots: readonly CastBallot[], { id, formerIds }: Sta
 }
 
 /** The cluster with the most nodes comes first. */
-function partiesOf(ballots: readonly CastBallot[]): Party[] {
+function partiesOf(ballots: readonly CastBallot[]): ClusterVotes[] {
   const parties = [...new Set(ballots.map(({ clusterId }) => clusterId))].map((id) => {
     const own = ballots.filter(({ clusterId }) => clusterId === id);
     const servers = new Set(own.map(({ server }) => withoutUrlSecrets(server)));
@@ -105,13 +108,13 @@ function partiesOf(ballots: readonly CastBallot[]): Party[] {
   return parties.sort((a, b) => b.nodeCount - a.nodeCount);
 }
 
-function tieError(parties: readonly Party[]): ProglogError {
+function tieError(parties: readonly ClusterVotes[]): ProglogError {
   const what = "The servers belong to different clusters, and none has a majority";
   const clusters = parties.map(({ text }) => text).join("; ");
   return new ProglogError("unavailable", `${what}: ${clusters}. Stop the nodes of the wrong one.`);
 }
 
-function twoLeadersError({ former, heir }: Record<"former" | "heir", Party>): ProglogError {
+function twoLeadersError({ former, heir }: Record<"former" | "heir", ClusterVotes>): ProglogError {
   const what = `Cluster ${heir.text} was recovered from cluster ${former.text}`;
   const detail = `${what}, but both have a leader. Stop the nodes of the wrong one.`;
   return new ProglogError("unavailable", detail);

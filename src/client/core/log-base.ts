@@ -53,7 +53,7 @@ import type { QueueOptions } from "./queues/queue.js";
 import type { ResultLog } from "./queues/results.js";
 import type { JobRecords } from "./queues/worker.js";
 import { RangeEnd } from "./loops/range-end.js";
-import { RecordLists } from "./loops/record-lists.js";
+import { RecordBatcher } from "./loops/record-lists.js";
 import type { Deadline } from "./retries.js";
 import {
   deleteSchedule,
@@ -63,9 +63,9 @@ import {
   untypedValueOf,
 } from "./schedules.js";
 import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
-import { fitsOf, siftingOf } from "./typed/invalid-values.js";
+import { validatedSourceOf, validatorOf } from "./typed/invalid-values.js";
 import type { InvalidOptions, TypedConsumeOptions } from "./typed/invalid-values.js";
-import { WaitLimit } from "./wait-limit.js";
+import { ConsumerTimeout } from "./wait-limit.js";
 import { warnOfUndefined } from "./options/undefined-options.js";
 
 /** Options of `setCursor`. */
@@ -82,7 +82,7 @@ export interface Range extends Deadline {
   /** Only these records. */
   readonly match?: RecordMatch | undefined;
   readonly consistency: Consistency;
-  readonly limit: WaitLimit;
+  readonly limit: ConsumerTimeout;
   /** That of an earlier reader, if this one continues its work. */
   readonly bookmark?: Bookmark | undefined;
   /**
@@ -116,11 +116,11 @@ export interface RecordTransport<Item, Value, Terms extends KeyTerms>
   rowOf(record: Item): (() => Item) | undefined;
   /** Only for a typed view: the transport of the log itself. */
   readonly untyped?: RecordTransport<Keyed & Markable, never, Terms>;
-  readonly attendLoop?: AttendLoop | undefined;
+  readonly attendLoop?: ConsumerWrapper | undefined;
 }
 
-/** Like `Attend`, for each loop over records. */
-export type AttendLoop = <T>(loop: Loop<T>, options: ConsumeOptions) => Loop<T>;
+/** Like `CallWrapper`, for each loop over records. */
+export type ConsumerWrapper = <T>(loop: Loop<T>, options: ConsumeOptions) => Loop<T>;
 
 /** What a log is made of. Its typed views share these parts. */
 export interface LogParts<Item, Terms extends KeyTerms> {
@@ -139,17 +139,17 @@ export function partsOf<Item, Terms extends KeyTerms>(log: object): LogParts<Ite
 type Loop<Item> = AsyncGenerator<Item, void, undefined>;
 
 /** Where a loop's records go, and what ends the loop. */
-interface Delivery<Item> extends OwnTerms {
+interface Delivery<Item> extends InternalOptions {
   /** Aborts when the program leaves the loop. */
   readonly left: AbortSignal;
   readonly ready: Ready<Item>;
   readonly loop?: CursorLoop | undefined;
   /** For a loop that reads ahead of the program: takes over its progress, and its time limit. */
-  readonly ahead?: { readonly pass: (offset: number) => void; readonly limit: WaitLimit };
+  readonly ahead?: { readonly pass: (offset: number) => void; readonly limit: ConsumerTimeout };
 }
 
 /** The options of a loop that programs can't give. */
-interface OwnTerms extends Pick<Range, "bookmark" | "purgeCount"> {
+interface InternalOptions extends Pick<Range, "bookmark" | "purgeCount"> {
   /** Only with `key`: as in `KeyMatch`. */
   readonly last?: number | undefined;
   /** Hears that no further record before this offset matches. */
@@ -314,7 +314,7 @@ export class LogBase<
     const { signal } = open;
     const { clock } = this.#calls.parts;
     const onProgress = progressOf(loop, options.onProgress);
-    const lists = new RecordLists<Item>({ clock, signal, onProgress, ...size });
+    const lists = new RecordBatcher<Item>({ clock, signal, onProgress, ...size });
     const inOrder = <Found extends unknown[]>(callback?: (...found: Found) => unknown) =>
       callback &&
       (async (...found: Found): Promise<unknown> => {
@@ -342,7 +342,7 @@ export class LogBase<
     }
   }
 
-  #loop(options: ConsumeOptions, own: OwnTerms = {}): Loop<Item> {
+  #loop(options: ConsumeOptions, own: InternalOptions = {}): Loop<Item> {
     const { cursor, limit } = Object(options) as ConsumeOptions;
     const loop = cancellableLoop<Item>((left, ready) => {
       const records =
@@ -393,10 +393,10 @@ export class LogBase<
     }
   }
 
-  #limitOf({ follow = false, ...options }: ConsumeOptions): WaitLimit {
+  #limitOf({ follow = false, ...options }: ConsumeOptions): ConsumerTimeout {
     const { clock, readTimeoutMs } = this.#calls.parts;
     const timeoutMs = follow ? undefined : (options.timeoutMs ?? readTimeoutMs);
-    return new WaitLimit(clock, timeoutMs, ({ message }) => {
+    return new ConsumerTimeout(clock, timeoutMs, ({ message }) => {
       this.#log.warn(
         `A consumer of the log ${this.#log.name} is blocked, and keeps retrying. ${message}`,
       );
@@ -410,7 +410,7 @@ export class LogBase<
     checkConsume(options);
     const { follow = false, consistency = "linearizable" } = options;
     const pass = ahead?.pass ?? progressOf(loop, onProgress ?? options.onProgress);
-    const { source, sift } = siftingOf(this.#transport, options, { log: this.#log, pass });
+    const { source, sift } = validatedSourceOf(this.#transport, options, { log: this.#log, pass });
     const [from, match] = [startOf(options), matchOf(options, last)];
     const limit = ahead?.limit ?? this.#limitOf(options);
     const open = this.#calls.begin(options.signal, limit.signal, left, loop?.lost);
@@ -534,7 +534,7 @@ export class LogBase<
         clock: this.#calls.parts.clock,
         random: this.#calls.parts.random,
         rowOf: (record) => transport.rowOf(record),
-        fits: fitsOf(transport, options),
+        fits: validatorOf(transport, options),
       },
       options,
     );
@@ -750,7 +750,7 @@ export class LogBase<
 
 function progressOf(
   loop: CursorLoop | undefined,
-  tell: OwnTerms["onProgress"],
+  tell: InternalOptions["onProgress"],
 ): (offset: number) => void {
   return (offset) => {
     loop?.leaveOut(offset);

@@ -25,14 +25,14 @@ import { ProglogError } from "../../common/errors.js";
 import { hasCode } from "./errors.js";
 
 /** What any answer of a node shows. */
-export interface Sign {
+export interface ProbeResponse {
   readonly term: number;
   /** Tells the nodes behind one address apart. */
   readonly node: string | undefined;
 }
 
 /** A request that is safe to repeat. */
-export interface Watched {
+export interface WatchedRequest {
   readonly server: string;
   /** Requests of one kind are expected to take a similar time. */
   readonly kind: string;
@@ -42,10 +42,10 @@ export interface Watched {
   readonly heldMs?: number | undefined;
 }
 
-export interface LookoutParts {
+export interface LivenessProbeParts {
   readonly clock: Clock;
   /** Asks a server for what it knows by itself. */
-  readonly ask: (server: string, signal: AbortSignal) => Promise<Sign | undefined>;
+  readonly ask: (server: string, signal: AbortSignal) => Promise<ProbeResponse | undefined>;
   /** True if a vote has shown several nodes at this address. */
   readonly isShared: (server: string) => boolean;
   readonly othersThan: (server: string) => readonly string[];
@@ -54,7 +54,7 @@ export interface LookoutParts {
 }
 
 /** The result of one round of questions. */
-interface Sight {
+interface ProbeResult {
   readonly isSilent: boolean;
   /** True if the server is a load balancer, and one of its nodes has answered quickly. */
   readonly hasSpare?: boolean;
@@ -63,7 +63,7 @@ interface Sight {
 }
 
 interface Round {
-  readonly sight: Promise<Sight>;
+  readonly sight: Promise<ProbeResult>;
   /** Aborts when no request waits for the result any more. */
   readonly unwanted: AbortController;
   /** Number of requests that wait for the result. */
@@ -89,8 +89,8 @@ const hanging = { forMs: 10_000, growth: 1.25 };
 /** For a server that is out of reach: the timeout of a probe, and the pause after a failed one. */
 const probes = { timeoutMs: 2000, pauseMs: 500 };
 
-export class Lookout {
-  readonly #parts: LookoutParts;
+export class LivenessProbe {
+  readonly #parts: LivenessProbeParts;
   /** The newest round about each server. */
   readonly #rounds = new Map<string, Round>();
   /** The node that answers at each server, or null if several have. */
@@ -105,12 +105,12 @@ export class Lookout {
   /** The term in the last answer. Terms fall after a restore, so it isn't the highest one. */
   #term: number | undefined;
 
-  constructor(parts: LookoutParts) {
+  constructor(parts: LivenessProbeParts) {
     this.#parts = parts;
   }
 
   /** Notes the answer to any request. */
-  hear(server: string, sign: Sign | undefined): void {
+  hear(server: string, sign: ProbeResponse | undefined): void {
     this.#term = sign?.term ?? this.#term;
     if (sign?.node === undefined) return;
     const isSame = !this.#nodes.has(server) || this.#nodes.get(server) === sign.node;
@@ -214,7 +214,7 @@ export class Lookout {
    * @param giveUp Called at most once.
    * @returns A function that stops watching.
    */
-  watch({ server, kind, patienceMs, heldMs = 0 }: Watched, giveUp: () => void): () => void {
+  watch({ server, kind, patienceMs, heldMs = 0 }: WatchedRequest, giveUp: () => void): () => void {
     const { clock } = this.#parts;
     const firstMs = clock.now() + patienceMs;
     const dueMs = Math.max(firstMs, clock.now() + heldMs + overdueMs);
@@ -272,7 +272,7 @@ export class Lookout {
   }
 
   /** Never rejects. */
-  async #look(server: string, unwanted: AbortSignal): Promise<Sight> {
+  async #look(server: string, unwanted: AbortSignal): Promise<ProbeResult> {
     const questions = linkedAbort(unwanted);
     const { clock, othersThan, onSilent } = this.#parts;
     const waitMs = this.#roundMs;

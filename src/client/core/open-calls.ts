@@ -2,11 +2,11 @@
  * Keeps the process alive while a call is under way.
  *
  * The clock's timers don't keep the process alive, and while no node can be reached there is no
- * socket either. Without `Hold`, a program that awaits a retry would simply exit.
+ * socket either. Without `ProcessKeepAlive`, a program that awaits a retry would simply exit.
  */
 
 /** Keeps the process alive while something is pending. */
-export class Hold {
+export class ProcessKeepAlive {
   #count = 0;
   #port: InstanceType<typeof MessageChannel>["port1"] | undefined;
   #isReleased = false;

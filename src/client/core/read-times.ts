@@ -17,7 +17,7 @@ const memoryMs = 60_000;
 /** Of the newest 8 reads, the third slowest counts. So a handshake or a hiccup changes nothing. */
 const reads = { countMax: 8, rank: 3 };
 
-interface Times {
+interface Latencies {
   readonly newestMs: number[];
   /** Infinity after a failure. */
   readonly usualMs: number;
@@ -25,9 +25,9 @@ interface Times {
   readonly notedMs: number;
 }
 
-export class ReadTimes {
+export class ReadLatencies {
   readonly #clock: Pick<Clock, "now">;
-  readonly #times = new Map<string, Times>();
+  readonly #times = new Map<string, Latencies>();
 
   constructor(clock: Pick<Clock, "now">) {
     this.#clock = clock;
@@ -77,7 +77,7 @@ export class ReadTimes {
     return this.#recent(server)?.usualMs ?? unknownMs;
   }
 
-  #recent(server: string): Times | undefined {
+  #recent(server: string): Latencies | undefined {
     const times = this.#times.get(server);
     return times !== undefined && this.#clock.now() - times.notedMs < memoryMs ? times : undefined;
   }

@@ -9,7 +9,7 @@ import type { Limits, Operation } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { closedError, isClosing, withOutcome } from "./errors.js";
-import { pauseBeforeTry } from "./try-pause.js";
+import { backOffBeforeRetry } from "./try-pause.js";
 
 /** How long a call may take, including all its tries. */
 export interface Deadline {
@@ -106,7 +106,7 @@ export async function withRetries<T>(
       let pauseMs = route.pauseMs(attempt);
       if (pauseMs > 0 && isOverloaded) pauseMs = Math.max(pauseMs, reliefMs(attempt));
       if (pauseMs === 0 && clock.now() < deadlineMs) continue;
-      const goesOn = pauseMs < Infinity && (await pauseBeforeTry(clock, pauseMs, limits));
+      const goesOn = pauseMs < Infinity && (await backOffBeforeRetry(clock, pauseMs, limits));
       if (!goesOn) throw unsure ?? last;
     }
   } catch (error) {

@@ -15,7 +15,7 @@ export function isServerFault(error: ProglogError | undefined): boolean {
 }
 
 /** @param route May try a server again while it avoids another one, which could serve the read. */
-export function pastFaults(route: Route): Route {
+export function skipFaultyServers(route: Route): Route {
   /** The faults since the last other failure, by server. */
   const round = new Map<string, ProglogError>();
   let isRoundOver = false;

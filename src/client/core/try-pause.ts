@@ -11,7 +11,7 @@ import type { Clock } from "../../common/clock.js";
  *   without time can only fail, and would leave the outcome of a write unknown.
  * @throws The signal's reason.
  */
-export async function pauseBeforeTry(
+export async function backOffBeforeRetry(
   clock: Clock,
   pauseMs: number,
   { deadlineMs, signal }: { readonly deadlineMs: number; readonly signal: AbortSignal },

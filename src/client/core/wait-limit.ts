@@ -15,7 +15,7 @@ const refusals: ReadonlySet<string> = new Set([
   "permission-denied",
 ]);
 
-export class WaitLimit {
+export class ConsumerTimeout {
   readonly #clock: Clock;
   readonly timeoutMs: number | undefined;
   /** The server that the loop reads from. The error names it if no try has failed. */

@@ -15,13 +15,13 @@ import { tracesOfCalls } from "../core/active-trace.js";
 import type { BatchReceipt } from "../core/appends/append-call.js";
 import { AppendQueue } from "../core/appends/append-queue.js";
 import type { AppendTransport } from "../core/appends/batches.js";
-import { Lane } from "../core/appends/lane.js";
-import type { LaneRole } from "../core/appends/lane.js";
+import { CallTracker } from "../core/appends/lane.js";
+import type { TrackerRole } from "../core/appends/lane.js";
 import type { Workload } from "../core/appends/workload.js";
 import type { OpenCall } from "../core/calls.js";
 import { notApplied } from "../core/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import type { AfterStep, AppendTerms } from "../core/options/append-options.js";
+import type { AfterStep, BaseAppendOptions } from "../core/options/append-options.js";
 import type { JsonValue, RecordInput } from "../core/options/record-input.js";
 import { copiesMs } from "../core/producer-pool.js";
 import { withDelay } from "../core/queues/delay.js";
@@ -39,7 +39,7 @@ import { toJson } from "./servers.js";
 import type { HttpServers } from "./servers.js";
 
 /** Options of `produceBatch`. */
-export type HttpBatchOptions = AppendTerms<HttpCursorRecord>;
+export type HttpBatchOptions = BaseAppendOptions<HttpCursorRecord>;
 
 /** Options of `produce`. */
 export interface HttpProduceOptions extends HttpBatchOptions {
@@ -111,14 +111,19 @@ export class HttpAppends implements AppendTransport {
   #tries = 0;
   readonly #failedServers = new Set<string>();
 
-  constructor(parts: HttpAppendsParts, role: LaneRole) {
+  constructor(parts: HttpAppendsParts, role: TrackerRole) {
     const { log, servers, buffer, deliveryTimeoutMs } = parts;
     this.#parts = parts;
     this.#queue = new AppendQueue({
       // The cluster tracks ids that start with ~ separately from those that programs choose.
       id: () => `~${(this.#uuid ??= parts.random.uuid())}`,
       log,
-      lane: new Lane({ role, order: log.order, readiness: log.readiness, shared: parts.workload }),
+      lane: new CallTracker({
+        role,
+        order: log.order,
+        readiness: log.readiness,
+        shared: parts.workload,
+      }),
       traceparent: servers.traceparent,
       position: servers.position,
       transport: this,

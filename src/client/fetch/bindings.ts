@@ -11,7 +11,7 @@ import { invalid } from "../core/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { notOfNode } from "./errors.js";
 import { recordOf } from "./record.js";
-import type { Asked } from "./servers.js";
+import type { RequestTry } from "./servers.js";
 
 /** A method, a path, and the fields of the body, or of the query if the method has no body. */
 type Sent = readonly [method: string, path: string, fields?: object];
@@ -268,7 +268,7 @@ export function requestOf(
   sent: Sent,
   isOld: boolean,
   ticket?: string,
-): Pick<Asked, "path" | "init"> {
+): Pick<RequestTry, "path" | "init"> {
   const [method, path, fields = {}] = sent;
   const refused = isOld ? newerNamesOf(sent) : [];
   const given = Object.entries(fields).filter(

@@ -23,8 +23,8 @@ import { linkedAbort } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
-import { hiddenMarkIn, unseenError } from "../core/loops/bookmark.js";
-import type { ReadMark } from "../core/loops/bookmark.js";
+import { hiddenFingerprintIn, unseenError } from "../core/loops/bookmark.js";
+import type { ReadFingerprint } from "../core/loops/bookmark.js";
 import { Resumption } from "../core/loops/resumption.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { trimmedTo } from "../core/errors.js";
@@ -36,7 +36,7 @@ import type { Consistency, From } from "../core/options/read-options.js";
 import type { Deadline } from "../core/retries.js";
 import { dataPath } from "./bindings.js";
 import { asError, silent } from "./errors.js";
-import { linesFrom, markOf, runsOf } from "./lines.js";
+import { fingerprintOf, linesFrom, runsOf } from "./lines.js";
 import type { Lines } from "./lines.js";
 import { HttpCursorRecord, pageStartOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
@@ -71,7 +71,7 @@ const askMs = 1000;
 const gapsMax = 10;
 
 /** Finds where a loop starts, and where the log ends. The end is Infinity if nobody was asked. */
-export async function placeOf(
+export async function findStartAndEnd(
   { transport, log }: Pick<HttpConsumerParts, "transport" | "log">,
   from: From,
   consistency: Consistency,
@@ -122,7 +122,7 @@ export class HttpConsumer {
     const { from, consistency, match } = this.#range;
     // A page at the start would bring the log's oldest record, which the filter may not want.
     const isFiltered = from === "earliest" && match !== undefined;
-    const place = await placeOf(
+    const place = await findStartAndEnd(
       this.#parts,
       isFiltered ? "latest" : from,
       consistency,
@@ -374,15 +374,17 @@ export class HttpConsumer {
     }
   }
 
-  #markReader(server: string, signal: AbortSignal): ReadMark {
+  #markReader(server: string, signal: AbortSignal): ReadFingerprint {
     const { servers, log } = this.#parts;
     // A large record on a slow connection needs more time with each try.
     const timeoutMs = quietMs * 2 ** Math.min(this.#failures, 5);
     return async (offset) => {
       const path = dataPath(log, `offset=${offset}&consistency=linearizable`);
       return servers
-        .ask(server, { path, timeoutMs, signal }, async (answer) => markOf(await answer.text()))
-        .catch((thrown: unknown) => hiddenMarkIn(asError(thrown, null)));
+        .ask(server, { path, timeoutMs, signal }, async (answer) =>
+          fingerprintOf(await answer.text()),
+        )
+        .catch((thrown: unknown) => hiddenFingerprintIn(asError(thrown, null)));
     };
   }
 
@@ -416,6 +418,6 @@ export class HttpConsumer {
     const path = dataPath(log, `offset=${String(this.#next)}&consistency=${consistency}`);
     const asked = { path, ...limits };
     // The status is enough. The stream will deliver the record itself.
-    await servers.ask(server, asked, async () => Promise.resolve()).catch(hiddenMarkIn);
+    await servers.ask(server, asked, async () => Promise.resolve()).catch(hiddenFingerprintIn);
   }
 }

@@ -94,7 +94,7 @@ export function notOfNode(): ProglogError {
 }
 
 /** True if a proxy has refused the path, or has answered it with a page of its own. */
-export function isKeptOut(thrown: unknown): boolean {
+export function isBlockedByProxy(thrown: unknown): boolean {
   if (!(thrown instanceof ProglogError)) return thrown instanceof SyntaxError;
   // A node's own errors with these statuses aren't retryable.
   return thrown.retryable && notPassedOn.includes(Number(thrown.fields["status"]));

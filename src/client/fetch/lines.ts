@@ -6,7 +6,7 @@
  * has holes.
  */
 import { parseJson } from "../../common/text/parse-json.js";
-import type { Mark } from "../core/loops/bookmark.js";
+import type { Fingerprint } from "../core/loops/bookmark.js";
 import { progressOf, recordOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 
@@ -17,7 +17,7 @@ export interface Lines {
   /** Where the reader stands after them. */
   readonly next: number;
   /** The mark of the last record, which may be a stub. */
-  readonly mark: Mark | undefined;
+  readonly mark: Fingerprint | undefined;
   /** The offsets of records that the reader had passed already. */
   readonly passed: readonly number[];
   /** The offset of a record that came too early. The lines from there on are left out. */
@@ -25,13 +25,13 @@ export interface Lines {
 }
 
 /** Why offsets may be missing from a stream. */
-interface Jumps {
+interface GapCauses {
   readonly isByKey: boolean;
   readonly hasHoles: boolean;
 }
 
 /** Reads the lines for a reader that stands at `from`. @throws SyntaxError, ProglogError */
-export function linesFrom(lines: readonly string[], from: number, jumps: Jumps): Lines {
+export function linesFrom(lines: readonly string[], from: number, jumps: GapCauses): Lines {
   const { isByKey, hasHoles } = jumps;
   const records: HttpConsumedRecord[] = [];
   const passed: number[] = [];
@@ -60,7 +60,7 @@ export function linesFrom(lines: readonly string[], from: number, jumps: Jumps):
     last = record;
     lastLine = line;
   }
-  return { records, next, mark: last && markOf(lastLine, last), passed, gapEnd };
+  return { records, next, mark: last && fingerprintOf(lastLine, last), passed, gapEnd };
 }
 
 /**
@@ -69,7 +69,7 @@ export function linesFrom(lines: readonly string[], from: number, jumps: Jumps):
  *
  * @throws SyntaxError, ProglogError
  */
-export function markOf(text: string, record = recordOf(parseJson(text))): Mark {
+export function fingerprintOf(text: string, record = recordOf(parseJson(text))): Fingerprint {
   const { offset, timestampMs, isRemoved } = record;
   const digest = (): string => JSON.stringify((parseJson(text) as { message: unknown }).message);
   return { offset, timestampMs, digest, isRemoved };

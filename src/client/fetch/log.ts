@@ -5,19 +5,19 @@
  * All logs of a client share its servers. Each log has its own queues of appends, so a slow append
  * to one log doesn't delay the others.
  */
-import type { LaneRole } from "../core/appends/lane.js";
+import type { TrackerRole } from "../core/appends/lane.js";
 import type { ReadyOptions } from "../core/appends/workload.js";
 import { invalid } from "../core/errors.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
 import { LogBase } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { isResend, termNames } from "../core/options/append-options.js";
+import { appendOptionNames, isResend } from "../core/options/append-options.js";
 import type { AfterStep } from "../core/options/append-options.js";
 import { refuseUnknownOptions } from "../core/options/known-options.js";
 import { inputOf } from "../core/options/record-input.js";
 import type { RecordInput } from "../core/options/record-input.js";
 import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
-import { heldOf } from "../core/queues/job.js";
+import { heldJobOf } from "../core/queues/job.js";
 import type { TypedView } from "../core/typed/typed-log.js";
 import { HttpAppends } from "./appends.js";
 import type {
@@ -29,7 +29,7 @@ import type {
   HttpValue,
 } from "./appends.js";
 import { dataPath } from "./bindings.js";
-import { HttpConsumer, placeOf } from "./consumer.js";
+import { findStartAndEnd, HttpConsumer } from "./consumer.js";
 import type { KeyReadLimit } from "./key-read-limit.js";
 import type { HttpKeyReads } from "./key-reads.js";
 import { HttpCursorRecord, recordOf } from "./record.js";
@@ -71,7 +71,7 @@ export interface HttpLogParts extends Omit<HttpAppendsParts, "log"> {
  * connections to a server.
  */
 const apartMax = 3;
-const produceNames = ["key", "headers", ...termNames];
+const produceNames = ["key", "headers", ...appendOptionNames];
 
 /** Appends to one log and reads it. `client.log(name)` returns one. */
 export class HttpLog extends LogBase<
@@ -101,7 +101,7 @@ export class HttpLog extends LogBase<
       },
       admitKeyRead: async (limits) => parts.keyReadLimit.admit(log, limits),
       readKey: async (request, limits) => parts.keyReads.read(log, request, limits),
-      offsetOf: async (...asked) => (await placeOf(own, ...asked)).start,
+      offsetOf: async (...asked) => (await findStartAndEnd(own, ...asked)).start,
       records: (range, loop) => new HttpConsumer(own, range).groups(loop),
       rowOf: (record) =>
         record.message === (record.isJson ? null : "") ? undefined : () => record,
@@ -111,13 +111,13 @@ export class HttpLog extends LogBase<
       inputOf,
       append: async (records, { headers, ...terms }, move) => {
         const withHeaders = (): RecordInput[] => {
-          refuseUnknownOptions(terms, termNames);
+          refuseUnknownOptions(terms, appendOptionNames);
           return records.map((record) => ({ headers, ...record }));
         };
         return this.#append(withHeaders, terms, move);
       },
     });
-    const makeQueue = (role: LaneRole): HttpAppends => new HttpAppends(own, role);
+    const makeQueue = (role: TrackerRole): HttpAppends => new HttpAppends(own, role);
     this.#log = log;
     this.#pending = parts.pending;
     this.#appends = makeQueue("ordered");
@@ -154,7 +154,7 @@ export class HttpLog extends LogBase<
   ): Promise<HttpBatchReceipt> {
     let count = 0;
     const inputs = (): RecordInput[] => {
-      refuseUnknownOptions(options, termNames);
+      refuseUnknownOptions(options, appendOptionNames);
       const isList: boolean = Array.isArray(records);
       if (!isList) throw invalid("A batch must be an array of records.");
       count = records.length;
@@ -189,7 +189,7 @@ export class HttpLog extends LogBase<
   ): Promise<HttpReceipt> {
     warnOfUndefined(this.#log.calls, "append", options, this.#log.context);
     const { after, ifUnchanged } = Object(options) as HttpBatchOptions;
-    const isApart = waitsForCopies(options) || (ifUnchanged ?? heldOf(after)) !== undefined;
+    const isApart = waitsForCopies(options) || (ifUnchanged ?? heldJobOf(after)) !== undefined;
     const hasWaited = taken !== undefined || isResend in Object(options);
     const pool = hasWaited ? this.#updates : isApart ? this.#apart : undefined;
     const add = async (move?: Promise<AfterStep>): Promise<HttpReceipt> =>

@@ -3,24 +3,24 @@
  *
  * core/lookout.ts decides when to ask, and what the answers mean.
  */
-import type { Sign } from "../core/lookout.js";
+import type { ProbeResponse } from "../core/lookout.js";
 
 export { overdueMs } from "../core/lookout.js";
 
 /** Every server answers this path at once, and without any right. @throws what `fetch` throws. */
-export async function askForSign(
+export async function sendProbe(
   send: typeof fetch,
   server: string,
   signal: AbortSignal,
-): Promise<Sign | undefined> {
+): Promise<ProbeResponse | undefined> {
   const response = await send(`${server}/livez`, { signal });
   // A body that is read leaves its connection ready for the next request.
   await response.text();
-  return signIn(response);
+  return probeResponseOf(response);
 }
 
 /** Undefined if the answer isn't from a node. */
-export function signIn({ headers, redirected }: Response): Sign | undefined {
+export function probeResponseOf({ headers, redirected }: Response): ProbeResponse | undefined {
   const term = Number(headers.get("x-proglog-term") ?? Number.NaN);
   const node = redirected ? undefined : (headers.get("x-proglog-node") ?? undefined);
   return Number.isSafeInteger(term) ? { term, node } : undefined;

@@ -20,7 +20,7 @@ export interface PlainInit extends RequestInit {
 
 const idHeader = "x-proglog-cluster-id";
 
-export class OneCluster {
+export class ClusterGuard {
   readonly choice: ClusterChoice;
   /** Why the last request has failed, if a retry may succeed. */
   lastError: ProglogError | undefined;

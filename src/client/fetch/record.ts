@@ -8,9 +8,9 @@ import type { RecordDetails, RecordHeader } from "../../common/api/record-detail
 import { parseJson } from "../../common/text/parse-json.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { invalid } from "../core/errors.js";
-import { standsForRemoved } from "../core/keys/markers.js";
+import { isStubMarker } from "../core/keys/markers.js";
 import type { AfterLoop } from "../core/options/append-options.js";
-import { heldOf } from "../core/queues/job.js";
+import { heldJobOf } from "../core/queues/job.js";
 import { noteRead } from "../core/queues/delay.js";
 import { notOfNode } from "./errors.js";
 
@@ -131,7 +131,7 @@ export function recordOf(shown: unknown): HttpConsumedRecord {
   const record = { offset, timestampMs: Date.parse(timestamp), message: value, key, headers };
   const whole = withMethods(withDetails(record, detailsOf(marks)), isJson);
   // An older gateway passes a stub on without its field `isRemoved`.
-  return standsForRemoved(whole) ? Object.assign(whole, { isRemoved: true as const }) : whole;
+  return isStubMarker(whole) ? Object.assign(whole, { isRemoved: true as const }) : whole;
 }
 
 /** A record's details in its JSON. */
@@ -219,7 +219,7 @@ export class HttpCursorRecord implements HttpConsumedRecord {
 
   /** @throws ProglogError `invalid-request` for anything but a job or a cursor's record. */
   static loopOf(record: object): AfterLoop {
-    const loop = record instanceof HttpCursorRecord ? record.#loop : heldOf(record);
+    const loop = record instanceof HttpCursorRecord ? record.#loop : heldJobOf(record);
     if (loop !== undefined) return loop;
     throw invalid("Option after must be a job, or a record from a consumer with a cursor.");
   }

@@ -8,15 +8,15 @@ import type { LogLookup } from "../core/log-lookup.js";
 import { fieldsOf, jsonBodyOf } from "./append-request.js";
 import type { HttpBatch } from "./append-request.js";
 import { logPath } from "./bindings.js";
-import { asError, isKeptOut, notOfNode } from "./errors.js";
+import { asError, isBlockedByProxy, notOfNode } from "./errors.js";
 import { toJson } from "./servers.js";
-import type { Asked, HttpServers } from "./servers.js";
+import type { HttpServers, RequestTry } from "./servers.js";
 
 /** @throws ProglogError whose `outcome` is that of all parts. */
 export async function askSeries(
   { servers, log }: { readonly servers: HttpServers; readonly log: LogLookup },
   parts: readonly HttpBatch[],
-  limits: Omit<Asked, "path" | "init">,
+  limits: Omit<RequestTry, "path" | "init">,
 ): Promise<SeriesResult[]> {
   const texts = parts.map((part) => {
     const records = part.calls.flatMap((call) => call.records);
@@ -33,7 +33,8 @@ export async function askSeries(
     return results.map(resultOf);
   } catch (thrown) {
     // An answer that isn't JSON may be a node's answer that was cut off.
-    if (thrown instanceof SyntaxError || !isKeptOut(thrown)) throw asError(thrown, "unknown");
+    if (thrown instanceof SyntaxError || !isBlockedByProxy(thrown))
+      throw asError(thrown, "unknown");
     throw new ProglogError("not-found", "A proxy doesn't forward this path.", { cause: thrown });
   }
 }

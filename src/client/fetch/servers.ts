@@ -9,17 +9,17 @@ import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { Features } from "../../common/api/features.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { setSilenceTimer } from "../../common/silence.js";
+import { setIdleTimer } from "../../common/silence.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
 import { KnownPosition } from "../core/appends/known-position.js";
 import { withCountedBody } from "./counted-body.js";
-import { Lookout, overdueMs } from "../core/lookout.js";
-import { ReadTimes } from "../core/read-times.js";
+import { LivenessProbe, overdueMs } from "../core/lookout.js";
+import { ReadLatencies } from "../core/read-times.js";
 import { silent } from "./errors.js";
-import { askForSign, signIn } from "./lookout.js";
-import { OneCluster } from "./one-cluster.js";
+import { probeResponseOf, sendProbe } from "./lookout.js";
+import { ClusterGuard } from "./one-cluster.js";
 import type { PlainInit } from "./one-cluster.js";
 
 export interface HttpServersParts {
@@ -33,7 +33,7 @@ export interface HttpServersParts {
 }
 
 /** One try of a request. */
-export interface Asked {
+export interface RequestTry {
   readonly path: string;
   readonly init?: PlainInit;
   readonly timeoutMs: number;
@@ -55,9 +55,9 @@ export interface Asked {
 const avoidMs = 5000;
 
 export class HttpServers {
-  readonly cluster: OneCluster;
+  readonly cluster: ClusterGuard;
   readonly traceparent: TraceSource;
-  readonly readTimes: ReadTimes;
+  readonly readTimes: ReadLatencies;
   readonly position: KnownPosition;
   readonly features: Features;
   readonly #urls: readonly string[];
@@ -68,7 +68,7 @@ export class HttpServers {
   readonly #unanswering = new Set<string>();
   /** The requests whose answers haven't begun, each with the time from which it's overdue. */
   readonly #open = new Set<{ readonly server: string; readonly dueMs: number }>();
-  readonly lookout: Lookout;
+  readonly lookout: LivenessProbe;
   #at = 0;
 
   constructor({ urls, fetch: send, clock, traceparent, warn }: HttpServersParts) {
@@ -88,14 +88,14 @@ export class HttpServers {
         ),
     });
     this.#urls = [...new Set(urls)];
-    this.cluster = new OneCluster(this.#urls, fetch, { clock, warn });
+    this.cluster = new ClusterGuard(this.#urls, fetch, { clock, warn });
     this.traceparent = traceparent;
     this.#clock = clock;
     this.features = new Features(clock);
-    this.readTimes = new ReadTimes(clock);
-    this.lookout = new Lookout({
+    this.readTimes = new ReadLatencies(clock);
+    this.lookout = new LivenessProbe({
       clock,
-      ask: async (server, signal) => askForSign(fetch, server, signal),
+      ask: async (server, signal) => sendProbe(fetch, server, signal),
       isShared: (server) => this.cluster.choice.isShared(server),
       othersThan: (server) => this.#ours(this.othersThan(server)),
       onSilent: (server) => this.#avoidedUntilMs.set(server, clock.now() + avoidMs),
@@ -197,7 +197,11 @@ export class HttpServers {
    * @throws ProglogError that the node returned, or `unavailable` if there is no answer in time;
    *   what `fetch` throws.
    */
-  async ask<T>(server: string, asked: Asked, take: (from: Response) => Promise<T>): Promise<T> {
+  async ask<T>(
+    server: string,
+    asked: RequestTry,
+    take: (from: Response) => Promise<T>,
+  ): Promise<T> {
     const { path, init, signal, traceparent = this.traceparent() ?? null } = asked;
     const { deadlineMs = Infinity } = asked;
     if (!this.cluster.maySend(server))
@@ -215,7 +219,7 @@ export class HttpServers {
       this.cluster.lastError = silent(server);
       late.abort(this.cluster.lastError);
     };
-    const timer = setSilenceTimer(this.#clock, limit, giveUp);
+    const timer = setIdleTimer(this.#clock, limit, giveUp);
     const { patienceMs, heldMs } = asked;
     const kind = `${init?.method ?? "GET"} ${path.replace(/\?.*/, "")}`;
     const unwatch =
@@ -231,7 +235,7 @@ export class HttpServers {
         this.#open.delete(open);
         unwatch?.();
         this.lookout.forget(server);
-        this.lookout.hear(server, signIn(answer));
+        this.lookout.hear(server, probeResponseOf(answer));
       });
       this.#unanswering.delete(server);
       return await take(withCountedBody(response, (more) => (bytes += more)));

@@ -9,7 +9,7 @@ import { withOptionalFields } from "../../common/api/release-probes.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import type { ClientName, Hear, Transport } from "../core/calls.js";
+import type { ClientName, LogInfoListener, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
 import type { Consistency } from "../core/options/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
@@ -17,7 +17,7 @@ import type { Deadline, Route, Try } from "../core/retries.js";
 import { isServerFault } from "../core/server-faults.js";
 import { retryPauseMs } from "./backoff.js";
 import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
-import { asError, isKeptOut, notOfNode } from "./errors.js";
+import { asError, isBlockedByProxy, notOfNode } from "./errors.js";
 import { overdueMs } from "./lookout.js";
 import { toJson } from "./servers.js";
 import type { HttpServers } from "./servers.js";
@@ -105,7 +105,7 @@ export class FetchTransport implements Transport {
           servers.ask(to, { ...requestOf(sent, isOld, ticketOf(asked)), ...limits }, read),
       );
     } catch (thrown) {
-      if (isOptional === true && isKeptOut(thrown)) {
+      if (isOptional === true && isBlockedByProxy(thrown)) {
         throw new ProglogError("not-found", "A proxy doesn't forward this path.", {
           cause: thrown,
         });
@@ -123,7 +123,7 @@ export class FetchTransport implements Transport {
     log: string,
     consistency: Consistency,
     limits: Deadline,
-    hear?: Hear,
+    hear?: LogInfoListener,
   ): Promise<number> {
     const path = `${logPath(log)}/data?from=latest&limit=1&consistency=${consistency}`;
     const ask = async (): Promise<number> =>

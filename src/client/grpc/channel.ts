@@ -10,7 +10,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
 import { formatAddress, requireAddress } from "../../wire/addresses.js";
-import type { CallMarks } from "../../wire/call-terms.js";
+import type { CallMetadata } from "../../wire/call-terms.js";
 import { wideWindowBytes } from "../../wire/held-channel.js";
 import { missingBytesOf } from "../../wire/link/client-internals.js";
 import { callDirectly } from "../../wire/link/direct.js";
@@ -32,7 +32,10 @@ const channelLimits = { messageBytesMax: 64 * 1024 * 1024, keepAliveMs: 2000 };
 const lookupLimits = { timeoutMs: 500, addressesMax: 32 };
 
 /** Opens a stream of appends to a node. */
-export function openProduceBatch(connection: NodeConnection, marks?: CallMarks): ProduceBatchCall {
+export function openProduceBatch(
+  connection: NodeConnection,
+  marks?: CallMetadata,
+): ProduceBatchCall {
   const { path, requestSerialize, responseDeserialize } = produceBatchMethod;
   return connection.start(
     (client, metadata) =>

@@ -10,8 +10,8 @@ import { needsIndex } from "../../common/api/keys.js";
 import { isHole, logRecordOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import type { BatchReceipt } from "../core/appends/append-call.js";
-import { Lane } from "../core/appends/lane.js";
-import type { LaneParts, LaneRole } from "../core/appends/lane.js";
+import { CallTracker } from "../core/appends/lane.js";
+import type { CallTrackerParts, TrackerRole } from "../core/appends/lane.js";
 import { Readiness, Workload } from "../core/appends/workload.js";
 import type { SharedBuffer } from "../core/shared-buffer.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
@@ -20,16 +20,16 @@ import { closedError } from "../core/errors.js";
 import type { KeysCheck } from "./keys-check.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
 import { LogBase } from "../core/log-base.js";
-import type { AttendLoop, Range } from "../core/log-base.js";
+import type { ConsumerWrapper, Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import type { Hold } from "../core/open-calls.js";
+import type { ProcessKeepAlive } from "../core/open-calls.js";
 import { isResend } from "../core/options/append-options.js";
 import type { AfterStep } from "../core/options/append-options.js";
 import { noOptions } from "../core/options/known-options.js";
 import type { ConsumeOptions } from "../core/options/read-options.js";
 import { inputOf } from "../core/options/record-input.js";
 import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
-import { heldOf } from "../core/queues/job.js";
+import { heldJobOf } from "../core/queues/job.js";
 import type { TypedView } from "../core/typed/typed-log.js";
 import { ownRecords } from "./consume/consumed-batch.js";
 import { KeyReads } from "./consume/key-reads.js";
@@ -39,7 +39,7 @@ import { whichLog } from "./log-channels.js";
 import { resolveProducerLimits } from "./options.js";
 import type { WeakValues } from "../core/weak-values.js";
 import type { ResolvedOptions } from "./options.js";
-import { Producer, promised } from "./produce/producer.js";
+import { Producer, rejectOnThrow } from "./produce/producer.js";
 import type {
   AppendOptions,
   ProduceOptions,
@@ -90,7 +90,7 @@ export interface ClientLogParts {
   readonly keys?: KeysCheck | undefined;
   /** The first part of the name in a claim. */
   readonly reader: string;
-  readonly hold: Hold;
+  readonly hold: ProcessKeepAlive;
   /** Like `attend`, for each loop over records. */
   readonly attendLoop?: ((loop: RecordLoop, options: ConsumeOptions) => RecordLoop) | undefined;
   /** The `bufferedBytesMax` of all logs together. */
@@ -100,7 +100,7 @@ export interface ClientLogParts {
 }
 
 /**
- * Maximum number of producers in a pool of `Apart`. The pools are small because the log
+ * Maximum number of producers in a pool of `ProducerPools`. The pools are small because the log
  * remembers only a limited number of producers.
  */
 const apartMax = 16;
@@ -109,7 +109,7 @@ const conditionalMax = { producers: 64, appends: 4 };
 /** `ready()` waits once the pools hold this many bytes, or half of the buffer. */
 const apartBytesMax = 4 * 1024 * 1024;
 
-interface Apart {
+interface ProducerPools {
   /** For appends with a `w`. */
   readonly copies: IdleProducers<Producer>;
   /** For appends with `ifUnchanged` or a job. */
@@ -131,14 +131,14 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   readonly #reads: LogReads;
   #own: Producer | undefined;
   /** The producers for appends that aren't kept in order. */
-  #apart: Apart;
+  #apart: ProducerPools;
 
   constructor(log: LogLookup, parts: ClientLogParts) {
     const reads = parts.reads.ofLog(log);
     const keyReads = new KeyReads(reads, parts.routes.nodes, log.calls.features);
     super(log, {
       reader: parts.reader,
-      attendLoop: parts.attendLoop as AttendLoop | undefined,
+      attendLoop: parts.attendLoop as ConsumerWrapper | undefined,
       read: async (...asked) => new ConsumedRecord(await reads.read(...asked)),
       readKey: async ({ key, last }, limits) => {
         await log.find(limits, "linearizable", "loop");
@@ -160,11 +160,11 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     log.onUnused = () => this.#producers().forEach((producer) => producer.rest());
   }
 
-  #makeApart(): Apart {
+  #makeApart(): ProducerPools {
     const appendsInFlightMax = conditionalMax.appends;
     const { readiness } = this.#log;
     const shared = new Workload(Math.min(apartBytesMax, this.#parts.buffer.limit / 2));
-    const maker = (role: LaneRole, options: ProducerOptions) => (): Producer =>
+    const maker = (role: TrackerRole, options: ProducerOptions) => (): Producer =>
       this.#make(options, { role, readiness, shared });
     return {
       copies: new IdleProducers(maker("apart", {}), apartMax),
@@ -182,7 +182,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     if (isResend in Object(options)) return this.#apart.updates;
     if (waitsForCopies(options)) return this.#apart.copies;
     const { ifUnchanged, after } = Object(options) as AppendOptions;
-    return (ifUnchanged ?? heldOf(after)) === undefined ? undefined : this.#apart.conditional;
+    return (ifUnchanged ?? heldJobOf(after)) === undefined ? undefined : this.#apart.conditional;
   }
 
   /**
@@ -203,7 +203,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     value: RecordValue,
     options: Omit<ProduceOptions, "sequence"> = noOptions,
   ): Promise<Receipt> {
-    return promised(() => {
+    return rejectOnThrow(() => {
       const apart = this.#apartFor(options);
       if (apart === undefined) return this.#producer().produce(value, options);
       return apart.run(async (producer) => producer.produce(value, options));
@@ -227,7 +227,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     records: readonly (RecordInput | RecordValue)[],
     options: Omit<AppendOptions, "sequence"> = noOptions,
   ): Promise<BatchReceipt> {
-    return promised(() => {
+    return rejectOnThrow(() => {
       const apart = this.#apartFor(options);
       if (apart === undefined) return this.#producer().produceBatch(records, options);
       return apart.run((producer) => producer.produceBatch(records, options));
@@ -248,7 +248,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
    * ```
    */
   ready(options: { readonly signal?: AbortSignal | undefined } = noOptions): Promise<void> {
-    return promised(() => this.#producer().ready(options));
+    return rejectOnThrow(() => this.#producer().ready(options));
   }
 
   /** Resolves when every append so far has succeeded or failed. Doesn't reject if one fails. */
@@ -266,7 +266,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     return this.#make(options, { role: "ordered", readiness: new Readiness() });
   }
 
-  #make(options: ProducerOptions, lane: Omit<LaneParts, "order">): Producer {
+  #make(options: ProducerOptions, lane: Omit<CallTrackerParts, "order">): Producer {
     const { options: own, keys, buffer, producers } = this.#parts;
     if (this.#log.calls.isClosed) throw closedError("not_applied");
     const { clock, random, traceparent } = own;
@@ -277,7 +277,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       traceparent,
       ...this.#parts.routes,
       log: this.#log,
-      lane: new Lane({ order: this.#log.order, ...lane }),
+      lane: new CallTracker({ order: this.#log.order, ...lane }),
       keys,
       buffer,
       onClose: () => producers.delete(key),

@@ -6,11 +6,11 @@
  */
 import { linkedAbort } from "../../common/abort.js";
 import { operations, waitMsOf } from "../../common/api/operations.js";
-import type { Lookout } from "../core/lookout.js";
+import type { LivenessProbe } from "../core/lookout.js";
 import type { CallLimits, NodeCalls } from "./node-calls.js";
 
 /** Returns the same calls, with hedged reads if the address is that of a load balancer. */
-export function hedged(node: NodeCalls, lookout: Lookout): NodeCalls {
+export function hedged(node: NodeCalls, lookout: LivenessProbe): NodeCalls {
   const { address } = node;
   if (!lookout.isBalanced(address)) return node;
   const race = async <T>(limits: CallLimits, ask: (one: CallLimits) => Promise<T>): Promise<T> => {

@@ -8,13 +8,13 @@
 import type { RecordMatch } from "../../common/api/keys.js";
 import type { Call } from "../../common/api/operations.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
-import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
+import type { BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.js";
 import type { Consistency } from "../core/options/read-options.js";
 import type { TokenSource } from "../core/token.js";
-import type { CallTerms } from "../../wire/call-terms.js";
+import type { RpcCallOptions } from "../../wire/call-terms.js";
 
 /** How long a call may take, and a signal that ends it earlier. */
-export interface CallLimits extends Pick<CallTerms, "onSent"> {
+export interface CallLimits extends Pick<RpcCallOptions, "onSent"> {
   readonly timeoutMs: number;
   /** Until this time, the call outlasts `timeoutMs` if its answer is on the way. */
   readonly deadlineMs?: number | undefined;
@@ -40,13 +40,13 @@ export interface StreamCall<Response> {
  * A stream of appends and their answers. The event `metadata` means that the node has accepted the
  * stream.
  */
-export interface ProduceBatchCall extends StreamCall<BatchResponse | Together<BatchResponse>> {
+export interface ProduceBatchCall extends StreamCall<BatchResponse | Multiplexed<BatchResponse>> {
   /**
    * Sends one batch, or several together. Only a node that supports keys accepts several together.
    *
    * @returns False if the next write should wait for the event `drain`.
    */
-  write(request: BatchRequest | Together<BatchRequest>): boolean;
+  write(request: BatchRequest | Multiplexed<BatchRequest>): boolean;
 }
 
 /** A stream of batches from the log. The node sends them only as fast as they are read. */

@@ -6,7 +6,7 @@
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import { shownValue } from "../../common/shown-value.js";
+import { formatValue } from "../../common/shown-value.js";
 import { systemClock, systemRandom } from "../../common/system.js";
 import { isAddress } from "../../wire/addresses.js";
 import { traceSourceOf } from "../core/active-trace.js";
@@ -140,7 +140,7 @@ function checkRanges(options: object): void {
     const range = `an integer from ${String(least)} to ${String(largest)}`;
     throw new ProglogError(
       "invalid-request",
-      `Option ${name} must be ${range}, not ${shownValue(value)}.`,
+      `Option ${name} must be ${range}, not ${formatValue(value)}.`,
     );
   }
   const whenFull: unknown = Reflect.get(options, "whenFull");
@@ -156,7 +156,7 @@ function checkServers(servers: unknown): void {
   for (const server of servers) {
     if (isAddress(server)) continue;
     const wanted = "host:port (a gRPC address, such as 127.0.0.1:8400)";
-    const detail = `Option servers: ${shownValue(server)} isn't ${wanted}.`;
+    const detail = `Option servers: ${formatValue(server)} isn't ${wanted}.`;
     throw new ProglogError("invalid-request", detail);
   }
 }

@@ -23,14 +23,14 @@ import type { LeaderHint, ProglogErrorOptions } from "../../common/errors.js";
 import { backoffMs, randomInteger } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { isAddress } from "../../wire/addresses.js";
-import { isRefusal, strangerIn } from "../../wire/call-errors.js";
+import { foreignClusterIn, isRefusal } from "../../wire/call-errors.js";
 import { KnownPosition } from "../core/appends/known-position.js";
 import type { ServerInfo } from "../core/cluster-admin.js";
 import { ClusterChoice } from "../core/cluster-choice.js";
-import { strangerWarning } from "../core/cluster-rules.js";
-import type { Ballot, CastBallot, Standing } from "../core/cluster-rules.js";
-import { Lookout } from "../core/lookout.js";
-import { ReadTimes } from "../core/read-times.js";
+import { foreignClusterWarning } from "../core/cluster-rules.js";
+import type { Ballot, CastBallot, KnownCluster } from "../core/cluster-rules.js";
+import { LivenessProbe } from "../core/lookout.js";
+import { ReadLatencies } from "../core/read-times.js";
 import type { Deadline } from "../core/retries.js";
 import type { ClientChannels } from "./node-calls.js";
 
@@ -60,7 +60,7 @@ export interface ServersParts {
   /** Carries the questions of a vote. Without it, the cluster that has answered last is chosen. */
   readonly channels?: Pick<ClientChannels, "to" | "resolve">;
   /** For a gateway that starts over: the result of its last vote. */
-  readonly standing?: Standing | undefined;
+  readonly standing?: KnownCluster | undefined;
   /** Hears of each change of cluster, and once that another one answers at a member's address. */
   readonly warn?: (message: string) => void;
   /** Called when another cluster has replaced the chosen one, before its members are known. */
@@ -100,9 +100,9 @@ interface Failing {
 export class Servers {
   readonly position: KnownPosition;
   readonly choice: ClusterChoice<ListBallot>;
-  readonly readTimes: ReadTimes;
+  readonly readTimes: ReadLatencies;
   /** Watches the calls to a load balancer, which answers the pings of a connection itself. */
-  readonly lookout: Lookout;
+  readonly lookout: LivenessProbe;
   readonly #parts: ServersParts;
   #members: readonly ServerInfo[] = [];
   /** The newest list, from which `#members` come. */
@@ -134,7 +134,7 @@ export class Servers {
 
   constructor(parts: ServersParts) {
     this.#parts = parts;
-    this.readTimes = new ReadTimes(parts.clock);
+    this.readTimes = new ReadLatencies(parts.clock);
     this.position = new KnownPosition({
       clock: parts.clock,
       clusterId: () => this.choice.id,
@@ -149,7 +149,7 @@ export class Servers {
     // Starts at a random node, so that programs that start together don't all read from the same
     // one.
     this.#turn = randomInteger(parts.random, askedMax);
-    this.lookout = new Lookout({
+    this.lookout = new LivenessProbe({
       clock: parts.clock,
       ask: async (address, signal) => {
         const ballot = await this.#ballotOf(address, signal);
@@ -226,8 +226,8 @@ export class Servers {
     if (this.#hasWarned) return;
     this.#hasWarned = true;
     this.#parts.warn?.(
-      `${strangerWarning}: ${clusterId} at ${server}. The client ignores that address. Behind ` +
-        "a tunnel or a proxy, turn discovery off.",
+      `${foreignClusterWarning}: ${clusterId} at ${server}. The client ignores that address. ` +
+        "Behind a tunnel or a proxy, turn discovery off.",
     );
   }
 
@@ -311,7 +311,7 @@ export class Servers {
 
   /** Avoids a node for a while, because it didn't answer, or answered incorrectly. */
   failed(address: string, error?: unknown): void {
-    const stranger = strangerIn(error);
+    const stranger = foreignClusterIn(error);
     if (stranger !== undefined) this.choice.hear(address, stranger);
     // Such a failure says nothing about the member that has this address.
     if (this.choice.isOutvoted(address)) return;
@@ -518,7 +518,7 @@ export class Servers {
   async #listAt(address: string, timeoutMs: number): Promise<ServerList> {
     const { ask } = this.#parts;
     const list = await ask(address, timeoutMs).catch(async (error: unknown) => {
-      const stranger = strangerIn(error);
+      const stranger = foreignClusterIn(error);
       if (stranger === undefined || !(await this.follows(address, stranger))) throw error;
       return ask(address, timeoutMs);
     });

@@ -10,8 +10,8 @@ import type { In, Limits, Out } from "../../common/api/operations.js";
 import { operations, waitMsOf } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
-import { isKeptOut } from "../../wire/call-errors.js";
-import type { ClientName, Hear, Transport } from "../core/calls.js";
+import { isMethodBlocked } from "../../wire/call-errors.js";
+import type { ClientName, LogInfoListener, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
 import { overdueMs } from "../core/lookout.js";
 import type { Consistency } from "../core/options/read-options.js";
@@ -142,7 +142,7 @@ export class GrpcTransport implements Transport {
     log: string,
     consistency: Consistency,
     limits: Deadline,
-    hear?: Hear,
+    hear?: LogInfoListener,
   ): Promise<number> {
     return this.#reads.ask(limits, async ({ address }, one) => {
       const node = this.#nodeAt(address);
@@ -175,7 +175,7 @@ function isUnanswered({ code, cause }: ProglogError): boolean {
 
 /** A proxy that lists the methods of an earlier release counts as a server of that release. */
 function missingIfKeptOut(cause: unknown): never {
-  if (!isKeptOut(cause)) throw cause;
+  if (!isMethodBlocked(cause)) throw cause;
   throw new ProglogError("not-found", "The server or a proxy doesn't support this method.", {
     cause,
   });

@@ -44,7 +44,7 @@ function isConditional({ expectedOffset, ifUnchanged, cursor, job }: AnyConditio
   return (expectedOffset ?? ifUnchanged ?? cursor ?? job) !== undefined;
 }
 
-export interface AppendTerms extends AnyConditions {
+export interface BatchableAppend extends AnyConditions {
   readonly producer?: object | undefined;
   readonly writeConcern?: number | string | undefined;
   readonly timeoutMs?: number | undefined;
@@ -54,17 +54,17 @@ export interface AppendTerms extends AnyConditions {
 }
 
 /** Maximum number of appends in one message, and of bytes in their records. */
-export const togetherMax = { count: 4096, bytes: 1024 * 1024 };
+export const perMessageMax = { count: 4096, bytes: 1024 * 1024 };
 
-export function travelsAlone(append: AppendTerms): boolean {
+export function mustSendAlone(append: BatchableAppend): boolean {
   return (
     isConditional(append) || append.producer !== undefined || append.writeConcern !== undefined
   );
 }
 
 /** True if an append may be joined to one that comes before it. */
-export function canJoin(first: AppendTerms, append: AppendTerms): boolean {
-  if (travelsAlone(first) || travelsAlone(append)) return false;
+export function canJoin(first: BatchableAppend, append: BatchableAppend): boolean {
+  if (mustSendAlone(first) || mustSendAlone(append)) return false;
   const isSameLog = first.log === append.log && first.logName === append.logName;
   return isSameLog && first.timeoutMs === append.timeoutMs;
 }
@@ -80,7 +80,7 @@ export function inMessages<Item>(
     const last = messages.at(-1);
     const own = bytesOf(item);
     bytes += own;
-    if (last !== undefined && last.length < togetherMax.count && bytes <= togetherMax.bytes) {
+    if (last !== undefined && last.length < perMessageMax.count && bytes <= perMessageMax.bytes) {
       last.push(item);
     } else {
       messages.push([item]);

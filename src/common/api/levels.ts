@@ -6,15 +6,15 @@
  */
 
 /** Raise this in every release that adds a call, a field of a request, or a setting. */
-export const ownLevel = 9;
+export const ownApiVersion = 9;
 
 /** The level of a way that has one more hop, this process. An unknown level stays unknown. */
-export function lowered(level: number | undefined): number | undefined {
-  return level === undefined ? undefined : Math.min(level, ownLevel);
+export function capApiVersion(level: number | undefined): number | undefined {
+  return level === undefined ? undefined : Math.min(level, ownApiVersion);
 }
 
 /** The level that a server needs to understand all of the settings that have a value. */
-export function levelOf<Name extends string>(
+export function apiVersionFor<Name extends string>(
   table: Readonly<Record<Name, { readonly since: number }>>,
   settings: Readonly<Partial<Record<NoInfer<Name>, unknown>>>,
 ): number {

@@ -11,7 +11,12 @@
 import { ProglogError } from "../errors.js";
 import { operations } from "./operations.js";
 import type { In, Name, Out } from "./operations.js";
-import { lacksErrorState, lacksField, suitsUnreported, ticketLevel } from "./release-probes.js";
+import {
+  lacksErrorState,
+  lacksField,
+  suitsUnversionedServer,
+  ticketApiVersion,
+} from "./release-probes.js";
 
 export function olderServerError(cause?: unknown): ProglogError {
   const detail = "A node or gateway runs an older release, which lacks this feature. Upgrade it.";
@@ -38,7 +43,7 @@ export function isOlderHttpRefusal<N extends Name>(
 function fieldLevel<N extends Name>(name: N, request: In<N>): number {
   const { needs } = operations[name];
   const level = typeof needs === "function" ? needs(request) : 0;
-  return level >= ticketLevel ? level : 0;
+  return level >= ticketApiVersion ? level : 0;
 }
 
 /** Calls one server over gRPC. */
@@ -74,7 +79,9 @@ async function requireLevel(request: In<Name>, needs: number, send: Send<never>)
   const { level } = await send("takeTicket", {});
   const isEnough =
     level === undefined
-      ? await suitsUnreported(request, needs, async (log) => send("checkJobOptions", { log }))
+      ? await suitsUnversionedServer(request, needs, async (log) =>
+          send("checkJobOptions", { log }),
+        )
       : level >= needs;
   if (!isEnough) throw olderServerError();
 }

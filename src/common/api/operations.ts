@@ -27,7 +27,7 @@ import type {
 import type { HistoryPage, HistoryRequest } from "./job-events.js";
 import type { FoundResult, ResultRequest } from "./job-results.js";
 import type * as queue from "./queues.js";
-import { levelOf } from "./levels.js";
+import { apiVersionFor } from "./levels.js";
 import { logSettings } from "./log-settings.js";
 import { queueSettings } from "./queue-settings.js";
 import type { AcceptDamageRequest, DamageReport } from "./damage.js";
@@ -263,7 +263,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     repeat: "safe",
     isSlow: true,
     subject: theQueue,
-    needs: ({ settings }) => Math.max(3, levelOf(queueSettings, settings)),
+    needs: ({ settings }) => Math.max(3, apiVersionFor(queueSettings, settings)),
   },
   findQueue: { ...leaderRead, needs: 3 },
   listQueues: { ...leaderRead, isListing: true, needs: 3 },
@@ -321,7 +321,7 @@ function theSearch(request: AcceptDamageRequest): string | undefined {
 }
 
 function levelOfLog({ settings }: In<"putLog">): number {
-  return Math.max(2, levelOf(logSettings, settings));
+  return Math.max(2, apiVersionFor(logSettings, settings));
 }
 
 function theKey({ log, key }: removal.EraseRequest): string {

@@ -13,7 +13,7 @@ import type { In, Name, Out } from "./operations.js";
 import { queueSettings } from "./queue-settings.js";
 
 /** The first level with tickets. Older servers can't be asked anything. */
-export const ticketLevel = 4;
+export const ticketApiVersion = 4;
 /** The last level that servers don't report. */
 const unreportedMax = 8;
 
@@ -27,7 +27,7 @@ function has(error: unknown, code: ErrorCode): error is ProglogError {
  *
  * @param checkJobOptions Makes that call, which 0.6.0 has added. It may raise the disk format.
  */
-export async function suitsUnreported(
+export async function suitsUnversionedServer(
   request: In<Name>,
   needs: number,
   checkJobOptions: (log: string) => Promise<Out<"checkJobOptions">>,
@@ -53,7 +53,7 @@ export function lacksField(error: unknown): boolean {
   if (!has(error, "invalid-request")) return false;
   const { field } = error.fields;
   const rows = Object.entries({ ...queueSettings, ...logSettings });
-  const isNewer = rows.some(([name, { since }]) => name === field && since >= ticketLevel);
+  const isNewer = rows.some(([name, { since }]) => name === field && since >= ticketApiVersion);
   return isNewer || field === "error";
 }
 

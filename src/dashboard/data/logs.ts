@@ -57,9 +57,9 @@ async function readPage(
 }
 
 /** Fetches the records of a stretch of offsets, or only the first of them. */
-type ReadStretch = (stretch: Offsets, limit: number) => Promise<RecordPage>;
+type ReadRange = (stretch: Offsets, limit: number) => Promise<RecordPage>;
 
-function stretchReader(round: Round, log: LogDescription): ReadStretch {
+function stretchReader(round: Round, log: LogDescription): ReadRange {
   return async ({ start, end }, limit) => readPage(round, log, { from: start, to: end, limit });
 }
 
@@ -68,7 +68,7 @@ interface Backwards {
   /** Fetches those of the last offsets. */
   readonly read: (count: number) => Promise<RecordPage>;
   /** Undefined if `read` counts records, as a read by key does. */
-  readonly further: ReadStretch | undefined;
+  readonly further: ReadRange | undefined;
   /** By default, the end of the log. */
   readonly end?: number;
 }
@@ -97,7 +97,7 @@ async function readLast(how: Backwards, count: number): Promise<RecordPage> {
 async function lastIn(
   range: Offsets,
   count: number,
-  read: ReadStretch,
+  read: ReadRange,
 ): Promise<{ readonly found: readonly ShownRecord[]; readonly isAll: boolean }> {
   const found: ShownRecord[] = [];
   let reached = range.end;

@@ -81,7 +81,7 @@ export interface Polled<Value> {
 export type Load<Value> = (round: Round, before: Value | undefined) => Promise<Value>;
 
 /** How often a poll asks. */
-export interface Pace {
+export interface PollInterval {
   /** The shortest pause; two seconds by default. With `Infinity`, the data are fetched once. */
   readonly everyMs?: number;
   /** The longest pause after a large answer; half a minute by default. */
@@ -95,7 +95,11 @@ export interface Pace {
 }
 
 /** Polls while the component is shown. If `key` changes, the old data are dropped. */
-export function usePoll<Value>(key: string, load: Load<Value>, pace: Pace = {}): Polled<Value> {
+export function usePoll<Value>(
+  key: string,
+  load: Load<Value>,
+  pace: PollInterval = {},
+): Polled<Value> {
   const [, draw] = useState({});
   const held = useRef<{ key: string; polled: Polled<Value> }>({ key, polled: {} });
   if (held.current.key !== key) held.current = { key, polled: {} };
@@ -113,7 +117,7 @@ export function usePoll<Value>(key: string, load: Load<Value>, pace: Pace = {}):
 /** Returns a function that ends the polling. */
 function poll<Value>(
   load: Load<Value>,
-  { everyMs = 2000, everyMsMax = 30_000, weight = 1, hasRates = false }: Pace,
+  { everyMs = 2000, everyMsMax = 30_000, weight = 1, hasRates = false }: PollInterval,
   polled: Polled<Value>,
   show: (polled: Polled<Value>) => void,
 ): () => void {

@@ -9,14 +9,14 @@ import type { SchedulesPage } from "../../common/api/schedules.js";
 const asked = { newMax: 500, againMax: 25, atOnce: 4 };
 
 /** The first page of each log that was asked, by the log's id. The oldest answer comes first. */
-export type Survey = ReadonlyMap<number, SchedulesPage>;
+export type ScheduleScan = ReadonlyMap<number, SchedulesPage>;
 
 /** Makes one round, and forgets the logs that are gone. */
-export async function surveySchedules<Log extends { readonly id: number }>(
+export async function scanSchedules<Log extends { readonly id: number }>(
   logs: readonly Log[],
   read: (log: Log) => Promise<SchedulesPage>,
-  before: Survey = new Map(),
-): Promise<Survey> {
+  before: ScheduleScan = new Map(),
+): Promise<ScheduleScan> {
   const byId = new Map(logs.map((log) => [log.id, log]));
   const survey = new Map([...before].filter(([id]) => byId.has(id)));
   const due = [

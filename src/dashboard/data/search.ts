@@ -34,7 +34,7 @@ type Read = (
 ) => Promise<string>;
 
 /** The part of a log that is left. Its ends are offsets, once the node has answered. */
-interface Rest {
+interface RemainingRange {
   readonly log: LogDescription;
   readonly from: string | number;
   readonly to: string | number;
@@ -54,7 +54,7 @@ export class RecordSearch {
   /** By the time of their append. */
   matches: readonly Match[] = [];
   #characters = 0;
-  readonly #rests: Rest[];
+  readonly #rests: RemainingRange[];
   readonly #filters: Readonly<Record<string, string>>;
   readonly #read: Read;
 
@@ -80,7 +80,7 @@ export class RecordSearch {
 
   /** The number of all records to search. For a log that hasn't had its turn, this is its size. */
   get total(): number {
-    const leftIn = ({ log, from, to }: Rest): number =>
+    const leftIn = ({ log, from, to }: RemainingRange): number =>
       (typeof to === "number" ? to : log.endOffset) -
       (typeof from === "number" ? from : log.startOffset);
     return this.searched + sumOf(this.#rests, (rest) => Math.max(0, leftIn(rest)));
@@ -101,7 +101,7 @@ export class RecordSearch {
     }
   }
 
-  async #page({ log, from, to }: Rest, signal: AbortSignal): Promise<string> {
+  async #page({ log, from, to }: RemainingRange, signal: AbortSignal): Promise<string> {
     try {
       return await this.#read(log, { ...this.#filters, from, to }, signal);
     } catch (error) {
@@ -111,7 +111,7 @@ export class RecordSearch {
     }
   }
 
-  #take({ log, to: asked }: Rest, text: string): void {
+  #take({ log, to: asked }: RemainingRange, text: string): void {
     const { records, next, from, to, keysMayBeMissing } = pageOf(text);
     if (next === null || from === undefined || to === undefined) {
       throw new Error("it doesn't report the search's progress");

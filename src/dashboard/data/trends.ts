@@ -12,7 +12,7 @@ import { parseJson } from "../../common/text/parse-json.js";
 import type { SentRecord } from "./record-text.js";
 import type { Point } from "./samples.js";
 
-export const heldEventsMax = 20_000;
+export const cachedEventsMax = 20_000;
 const pageRecords = 2000;
 /** After this much text, the rest waits for the next round. */
 const roundCharactersMax = 12 * 2 ** 20;
@@ -24,7 +24,7 @@ export interface Period {
 }
 
 /** A record of the events' log. It has no `event` if it belongs to another queue. */
-interface Held {
+interface CachedEvent {
   readonly offset: number;
   readonly atMs: number;
   readonly event?: Omit<JobEvent, "error" | "worker" | "result">;
@@ -32,7 +32,7 @@ interface Held {
 
 /** The events from `fromMs` to `toMs`. */
 export interface Events {
-  readonly held: readonly Held[];
+  readonly held: readonly CachedEvent[];
   readonly next: number;
   readonly fromMs: number;
   readonly toMs: number;
@@ -58,7 +58,7 @@ export async function readEvents(
     await read({ from: since, limit: 1 }),
   ) as Page;
   const wanted = messages[0]?.offset ?? endOffset;
-  const first = Math.max(wanted, endOffset - heldEventsMax);
+  const first = Math.max(wanted, endOffset - cachedEventsMax);
   // After a restore, or at another node, the log may be shorter.
   const kept = before !== undefined && before.next <= endOffset ? before : undefined;
   const held = kept?.held.filter(({ offset }) => offset >= first) ?? [];
@@ -83,7 +83,7 @@ export async function readEvents(
 }
 
 /** Anybody who may write to the log can append other records. */
-function heldOf({ offset, timestamp, headers, message }: SentRecord, queueId: number): Held {
+function heldOf({ offset, timestamp, headers, message }: SentRecord, queueId: number): CachedEvent {
   const { error: _, worker: _worker, result: _result, ...event } = Object(message) as JobEvent;
   const isOwn = headers?.[resultHeader] === `${queueId}/${event.offset}`;
   return {
@@ -108,7 +108,7 @@ export function trendsOf(
 ): Readonly<Record<"ends" | "waiting" | "running", Trend>> | undefined {
   const startMs = Math.floor((toMs - spanMs) / stepMs) * stepMs;
   const steps = Array.from({ length: spanMs / stepMs + 1 }, (): Attempt[] => []);
-  const previous = new Map<number, Held["event"]>();
+  const previous = new Map<number, CachedEvent["event"]>();
   for (const { atMs, event } of held) {
     if (event === undefined) continue;
     const times = timesOf(event, previous.get(event.offset));

@@ -9,14 +9,14 @@ import { memberLabel } from "../../common/api/member-label.js";
 export type Tone = "good" | "warn" | "bad" | "plain";
 
 /** The state of the cluster. */
-export interface Verdict {
+export interface ClusterHealth {
   readonly tone: Tone;
   readonly title: string;
   readonly text: string;
 }
 
 /** Names the most serious thing that is wrong. */
-export function verdictOf(status: ClusterStatus): Verdict {
+export function healthOf(status: ClusterStatus): ClusterHealth {
   const { leader, members, node, quorum, readOnly } = status;
   const label = (member: NamedMember): string => memberLabel(member, members);
   const away = members.filter(({ alive }) => !alive);

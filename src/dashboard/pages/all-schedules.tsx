@@ -13,10 +13,10 @@ import { usePoll } from "../data/poll.js";
 import type { Load } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { problemOf } from "../data/requests.js";
-import { surveySchedules } from "../data/schedule-survey.js";
-import type { Survey } from "../data/schedule-survey.js";
+import { scanSchedules } from "../data/schedule-survey.js";
+import type { ScheduleScan } from "../data/schedule-survey.js";
 import { useRefusal } from "../parts/actions.js";
-import { Heading, Trouble } from "../parts/basics.js";
+import { Heading, LoadStatus } from "../parts/basics.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
 import { planColumns, RunNow } from "./schedules.js";
@@ -42,7 +42,7 @@ const columns: readonly Column<Row>[] = [
   { title: "Actions", kind: "actions", cell: (row) => <Run row={row} /> },
 ];
 
-const load: Load<{ logs: LogDescription[]; survey: Survey }> = async (round, before) => {
+const load: Load<{ logs: LogDescription[]; survey: ScheduleScan }> = async (round, before) => {
   const logs = await round.list<LogDescription>(["logs"]);
   const read = async ({ name, id }: LogDescription): Promise<SchedulesPage> => {
     const path = pathOf(["logs", name, "schedules"], { logId: id, limit: schedulesPerLogMax });
@@ -51,7 +51,7 @@ const load: Load<{ logs: LogDescription[]; survey: Survey }> = async (round, bef
       return { schedules: [], next: null };
     });
   };
-  return { logs, survey: await surveySchedules(logs, read, before?.survey) };
+  return { logs, survey: await scanSchedules(logs, read, before?.survey) };
 };
 
 /** The table of all schedules. */
@@ -69,7 +69,7 @@ export function AllSchedules(): VNode {
   return (
     <>
       <Heading title="Schedules" />
-      <Trouble of={polled} what="the schedules" />
+      <LoadStatus of={polled} what="the schedules" />
       {survey && survey.size < logs.length && (
         <p class="notice plain">
           <strong>Still looking.</strong> So far, the list covers {count(survey.size)} of{" "}

@@ -15,7 +15,7 @@ import { visible } from "../data/record-text.js";
 import { serverName } from "../data/requests.js";
 import { latencyOf, percentile, withPoint } from "../data/samples.js";
 import type { Histogram, Point } from "../data/samples.js";
-import { dashboardOf, verdictOf } from "../data/verdict.js";
+import { dashboardOf, healthOf } from "../data/verdict.js";
 import { Card, Chip, Facts, Heading } from "../parts/basics.js";
 import { BucketCard } from "../parts/bucket.js";
 import { FindingsCard, useExplanation } from "../parts/findings.js";
@@ -41,7 +41,7 @@ export function ClusterPage(props: {
   const { status } = props;
   const explanation = useExplanation(status === undefined);
   if (status === undefined) return <Heading title="Cluster" />;
-  const { tone, title, text } = verdictOf(status);
+  const { tone, title, text } = healthOf(status);
   const isRefused = status.readOnly || status.leader === null;
   return (
     <>

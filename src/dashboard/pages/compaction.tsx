@@ -18,7 +18,7 @@ import { sumOf } from "../data/samples.js";
 import { exactDuration } from "../data/settings.js";
 import type { OfTopic } from "../data/topics.js";
 import { Action } from "../parts/actions.js";
-import { Card, Facts, Trouble } from "../parts/basics.js";
+import { Card, Facts, LoadStatus } from "../parts/basics.js";
 import type { Fact } from "../parts/basics.js";
 
 /** The pass over one partition. */
@@ -113,7 +113,7 @@ function Progress({ first }: { readonly first: readonly Pass[] }): VNode {
         {isDone ? `The pass has ended. The size went from ${before} to ${after}.` : "Compacting…"}
       </p>
       {!isDone && <progress aria-label="Compacted" value={share} max={1} />}
-      {polled.problem && <Trouble of={polled} what="the progress" />}
+      {polled.problem && <LoadStatus of={polled} what="the progress" />}
     </>
   );
 }

@@ -14,7 +14,7 @@ import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
 import { Action } from "../parts/actions.js";
-import { Concerns, fieldOf, Lag, Time, Trouble } from "../parts/basics.js";
+import { Concerns, fieldOf, Lag, LoadStatus, Time } from "../parts/basics.js";
 import { PartitionNotice } from "../parts/partition.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -51,7 +51,7 @@ export function CursorList(
   ];
   return (
     <>
-      <Trouble of={cursors} what="the cursors" />
+      <LoadStatus of={cursors} what="the cursors" />
       <List
         title="Cursors"
         columns={columns}

@@ -21,7 +21,7 @@ import { exactDuration } from "../data/settings.js";
 import type { OfTopic } from "../data/topics.js";
 import type { Tone } from "../data/verdict.js";
 import { Action } from "../parts/actions.js";
-import { Card, Chip, Time, Trouble } from "../parts/basics.js";
+import { Card, Chip, LoadStatus, Time } from "../parts/basics.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
 
@@ -66,7 +66,7 @@ export function Erasures(props: OfTopic): VNode {
   return (
     <>
       <Erase {...props} />
-      <Trouble of={polled} what="the erasures" />
+      <LoadStatus of={polled} what="the erasures" />
       <List
         title="Erasures"
         columns={columns}

@@ -29,9 +29,9 @@ import {
   fieldOf,
   Heading,
   Lag,
+  LoadStatus,
   Tabs,
   Time,
-  Trouble,
 } from "../parts/basics.js";
 import { List, Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -57,7 +57,7 @@ export function GroupPage(props: {
         above={[["Consumer groups", linkTo(["groups"])]]}
         beside={group && <Concerns of={groupConcerns(group, topicRates(props.logs))} />}
       />
-      <Trouble of={isGone ? { problem: polled.problem } : polled} what="this group" />
+      <LoadStatus of={isGone ? { problem: polled.problem } : polled} what="this group" />
       {group && <Parts group={group} />}
     </>
   );

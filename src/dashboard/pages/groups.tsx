@@ -12,7 +12,7 @@ import { count } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
-import { Chip, Concerns, Heading, Lag, Trouble } from "../parts/basics.js";
+import { Chip, Concerns, Heading, Lag, LoadStatus } from "../parts/basics.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
 
@@ -70,7 +70,7 @@ export function GroupList(props: {
   ];
   return (
     <>
-      <Trouble of={groups} what="the groups" />
+      <LoadStatus of={groups} what="the groups" />
       <List
         title="All consumer groups"
         columns={columns}

@@ -13,7 +13,7 @@ import { count } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { recordOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
-import { Card, fieldOf, Trouble } from "../parts/basics.js";
+import { Card, fieldOf, LoadStatus } from "../parts/basics.js";
 import { Whole } from "../parts/record.js";
 
 /** A card with the result. */
@@ -56,7 +56,7 @@ function Stored({
   );
   return (
     <Card id="job-result" title="Result" tools={link}>
-      <Trouble of={read} what="the result" />
+      <LoadStatus of={read} what="the result" />
       {isGone && (
         <p class="empty">
           That record was written after the job ended. The result was probably deleted with its log.
@@ -84,7 +84,7 @@ function Search({ queueId, job }: { readonly queueId: number; readonly job: Show
     return <Stored log={log} offset={polled.value.offset} queueId={queueId} />;
   return (
     <Card id="job-result" title="Result">
-      <Trouble of={polled} what="the result" />
+      <LoadStatus of={polled} what="the result" />
       <form
         class="card-body"
         onSubmit={(event) => {

@@ -16,7 +16,7 @@ import { usePoll } from "../data/poll.js";
 import type { Load, Polled } from "../data/poll.js";
 import { recordOf, visible } from "../data/record-text.js";
 import { Refusal, useRefusal } from "../parts/actions.js";
-import { Card, Facts, Heading, Trouble } from "../parts/basics.js";
+import { Card, Facts, Heading, LoadStatus } from "../parts/basics.js";
 import type { Fact } from "../parts/basics.js";
 import { StateChip } from "../parts/record-jobs.js";
 import { Whole } from "../parts/record.js";
@@ -57,7 +57,7 @@ export function JobPage(props: {
   return (
     <>
       <Heading {...heading} />
-      <Trouble of={{ problem }} what="this job" />
+      <LoadStatus of={{ problem }} what="this job" />
     </>
   );
 }
@@ -96,7 +96,7 @@ function Job(props: {
           <Buttons queue={queue} list={state} offset={offset} refusal={refusal} />
         )}
       </Heading>
-      <Trouble of={status} what="this job" />
+      <LoadStatus of={status} what="this job" />
       <Refusal reason={refusal} />
       {job && state !== "finished" && <State {...job} />}
       {queue.events == null ? (
@@ -107,7 +107,7 @@ function Job(props: {
       <div class="pair">
         {(job ?? record) && (
           <Card id="value" title="Value" tools={inLog}>
-            <Trouble of={read} what="the value" />
+            <LoadStatus of={read} what="the value" />
             {record && <Whole record={record} path={recordPath} />}
           </Card>
         )}
@@ -165,7 +165,7 @@ function Attempts({ history }: { readonly history: Polled<HistoryPage> }): VNode
   const page = all && paged(all);
   return (
     <Card id="attempts" title="Attempts">
-      <Trouble of={history} what="the attempts" />
+      <LoadStatus of={history} what="the attempts" />
       <Table
         title="Attempts"
         columns={[

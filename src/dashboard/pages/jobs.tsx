@@ -19,7 +19,7 @@ import { pageOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
 import { Action, goToFound } from "../parts/actions.js";
-import { Card, Step, Time, Trouble } from "../parts/basics.js";
+import { Card, LoadStatus, Step, Time } from "../parts/basics.js";
 import { Key, Preview } from "../parts/record.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -137,7 +137,7 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
   );
   return (
     <Card id={id} title={title} tools={tools}>
-      <Trouble of={polled} what="the jobs" />
+      <LoadStatus of={polled} what="the jobs" />
       <Table
         title={title}
         columns={columnsOf(props)}
@@ -183,7 +183,7 @@ export function FinishedJobs({ queue }: Pick<InQueue, "queue">): VNode {
   const next = polled.value?.next ?? undefined;
   return (
     <Card id="jobs" title="Finished jobs">
-      <Trouble of={polled} what="the jobs" />
+      <LoadStatus of={polled} what="the jobs" />
       <Table
         title="Finished jobs"
         columns={[

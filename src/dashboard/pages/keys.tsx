@@ -12,7 +12,7 @@ import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { pageOf } from "../data/record-text.js";
 import type { RecordPage, ShownRecord } from "../data/record-text.js";
-import { Card, Step, Trouble } from "../parts/basics.js";
+import { Card, LoadStatus, Step } from "../parts/basics.js";
 import { Key, RecordCard } from "../parts/record.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -80,7 +80,7 @@ function KeyList({ log, chosen }: OfLog & { readonly chosen: number | undefined 
         <Step to={after !== "" && linkWith({ after: "" })}>First</Step>
         <Step to={next !== null && linkWith({ after: next })}>Next</Step>
       </nav>
-      <Trouble of={polled} what="the keys" />
+      <LoadStatus of={polled} what="the keys" />
       <Table
         title="Keys, with their newest records"
         columns={keyColumns}
@@ -111,7 +111,7 @@ function History({ log, chosen }: OfLog & { readonly chosen: number | undefined 
           <Step to={next !== null && linkWith({ before: next })}>Older</Step>
         </nav>
       </div>
-      <Trouble of={polled} what="the history" />
+      <LoadStatus of={polled} what="the history" />
       <Table
         title="Records of the key, newest first"
         columns={historyColumns}

@@ -17,7 +17,7 @@ import { exactDuration, logFields } from "../data/settings.js";
 import { useTopic } from "../data/topics.js";
 import type { OfTopic } from "../data/topics.js";
 import { Action, useRefusal } from "../parts/actions.js";
-import { Card, Facts, Trouble } from "../parts/basics.js";
+import { Card, Facts, LoadStatus } from "../parts/basics.js";
 import { localFacts } from "../parts/bucket.js";
 import { changesIn, NameField, nameIn, SettingFields } from "../parts/setting-fields.js";
 import { removalFacts } from "./compaction.js";
@@ -57,7 +57,7 @@ export function LogSettings({ topic }: { readonly topic: string }): VNode {
   const refusal = useRefusal(topic, "admin");
   const partitions = polled.value?.logs ?? [];
   const [log] = partitions;
-  if (log === undefined) return <Trouble of={polled} what="the settings" />;
+  if (log === undefined) return <LoadStatus of={polled} what="the settings" />;
   const { id, retentionMs, retentionBytes, keys } = log;
   const tools = (
     <>

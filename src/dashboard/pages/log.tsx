@@ -15,7 +15,7 @@ import { rated } from "../data/logs.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import { Refusal, useRefusal } from "../parts/actions.js";
-import { Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { Facts, Heading, LoadStatus, Tabs } from "../parts/basics.js";
 import { PartitionNotice } from "../parts/partition.js";
 import { Floating } from "../parts/steady.js";
 import { AppendForm } from "./append.js";
@@ -53,7 +53,7 @@ export function LogPage({ name }: { readonly name: string }): VNode {
           </a>
         )}
       </Heading>
-      <Trouble of={isGone ? { problem: polled.problem } : polled} what="this log" />
+      <LoadStatus of={isGone ? { problem: polled.problem } : polled} what="this log" />
       {log && <PartitionNotice log={log}>{coverageOf(name)}</PartitionNotice>}
       {log && <Indexing log={log} />}
       <Refusal reason={refusal} />

@@ -15,7 +15,7 @@ import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
-import { Concerns, Facts, Heading, Trouble } from "../parts/basics.js";
+import { Concerns, Facts, Heading, LoadStatus } from "../parts/basics.js";
 import { BucketFindings } from "../parts/bucket.js";
 import { Plot } from "../parts/plot.js";
 import { List } from "../parts/table.js";
@@ -93,9 +93,9 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
       <Heading title="Logs">
         <CreateLog />
       </Heading>
-      <Trouble of={logs} what="the logs" />
-      <Trouble of={cursors} what="the cursors" />
-      <Trouble of={queues} what="the queues" />
+      <LoadStatus of={logs} what="the logs" />
+      <LoadStatus of={cursors} what="the cursors" />
+      <LoadStatus of={queues} what="the queues" />
       <div class="summary">
         <Facts
           as="tiles"

@@ -18,10 +18,10 @@ import {
   serverNow,
   unsent,
 } from "../data/requests.js";
-import { heldEventsMax, readEvents, trendsOf } from "../data/trends.js";
+import { cachedEventsMax, readEvents, trendsOf } from "../data/trends.js";
 import type { Events } from "../data/trends.js";
 import { Action } from "../parts/actions.js";
-import { Trouble } from "../parts/basics.js";
+import { LoadStatus } from "../parts/basics.js";
 import { Plot } from "../parts/plot.js";
 import { nameIn } from "../parts/setting-fields.js";
 import type { InQueue } from "./jobs.js";
@@ -64,7 +64,7 @@ export function Trends({
   const trends = useMemo(() => events && trendsOf(events, periods[name]), [events]);
   const period = `the last ${name}`;
   const times = { period, lines: timeLines, format: duration };
-  if (events === undefined && polled.problem) return <Trouble of={polled} what="the events" />;
+  if (events === undefined && polled.problem) return <LoadStatus of={polled} what="the events" />;
   return (
     <div id="trends">
       <div class="row">
@@ -84,11 +84,11 @@ export function Trends({
           {trends && `Each point is one ${step}. Waiting includes delays and backoff.`}
         </span>
       </div>
-      <Trouble of={polled} what="the events" />
+      <LoadStatus of={polled} what="the events" />
       {events?.gap === "limit" && (
         <p class="notice warn">
           <strong>This doesn't cover the whole {name}.</strong> The page reads at most{" "}
-          {count(heldEventsMax)} events of the log {visible(log)}. It shows those from{" "}
+          {count(cachedEventsMax)} events of the log {visible(log)}. It shows those from{" "}
           {zonedTime(events.fromMs)} to {zonedTime(events.toMs)}.
         </p>
       )}

@@ -17,7 +17,7 @@ import { requestChange } from "../data/requests.js";
 import { rateOf, withPoint } from "../data/samples.js";
 import type { Point } from "../data/samples.js";
 import { Action, Refusal, useRefusal } from "../parts/actions.js";
-import { Card, Concerns, Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { Card, Concerns, Facts, Heading, LoadStatus, Tabs } from "../parts/basics.js";
 import { PartitionNotice } from "../parts/partition.js";
 import { Plot } from "../parts/plot.js";
 import { Floating, isLoading, Pending } from "../parts/steady.js";
@@ -94,7 +94,7 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
         )}
         {queue && ofLog && <AddJob queue={queue} log={ofLog} refusal={refusal} />}
       </Heading>
-      <Trouble of={isGone ? { problem: polled.problem } : polled} what="this queue" />
+      <LoadStatus of={isGone ? { problem: polled.problem } : polled} what="this queue" />
       {queue && ofLog && (
         <PartitionNotice log={ofLog}>This queue doesn't read the other partitions.</PartitionNotice>
       )}

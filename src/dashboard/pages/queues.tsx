@@ -16,7 +16,7 @@ import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
-import { Concerns, Facts, Heading, Trouble } from "../parts/basics.js";
+import { Concerns, Facts, Heading, LoadStatus } from "../parts/basics.js";
 import type { Fact } from "../parts/basics.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -100,7 +100,7 @@ export function QueueList(props: {
   const partial = queuesOnFirstPartition(queues.value ?? [], (log) => sizes.get(log) ?? 1);
   return (
     <>
-      <Trouble of={queues} what="the queues" />
+      <LoadStatus of={queues} what="the queues" />
       <List
         title="All queues"
         columns={columnsOf(new Set(partial))}

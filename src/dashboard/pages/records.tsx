@@ -13,7 +13,7 @@ import { newestRecords, pageFrom } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { RecordPage, ShownRecord } from "../data/record-text.js";
 import { visible } from "../data/record-text.js";
-import { Card, Chip, fieldOf, Spoken, Step, Time, Trouble } from "../parts/basics.js";
+import { Card, Chip, fieldOf, LiveRegion, LoadStatus, Step, Time } from "../parts/basics.js";
 import { Key, Preview, RecordCard } from "../parts/record.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -68,7 +68,7 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
           <Jump />
           <Paging log={log} page={page} />
         </div>
-        <Trouble of={polled} what="the records" />
+        <LoadStatus of={polled} what="the records" />
         {problem?.code === "keys-not-kept" && (
           <p class="card-body">
             <a href={linkTo(["logs", log.name], { tab: "search", key })}>Search without an index</a>
@@ -84,7 +84,7 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
           hasFailed={problem !== undefined}
         />
       </Card>
-      <Spoken text={newest === undefined ? "" : `Newest offset: ${newest}.`} everyMs={20_000} />
+      <LiveRegion text={newest === undefined ? "" : `Newest offset: ${newest}.`} everyMs={20_000} />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import type { VNode } from "preact";
 
 import { useTopic } from "../data/topics.js";
 import { useRefusal } from "../parts/actions.js";
-import { Trouble } from "../parts/basics.js";
+import { LoadStatus } from "../parts/basics.js";
 import { Findings } from "../parts/findings.js";
 import { CompactionCard } from "./compaction.js";
 import { Erasures } from "./erasures.js";
@@ -17,7 +17,7 @@ export function Removal({ name }: { readonly name: string }): VNode {
   const refusal = useRefusal(name, "admin");
   const partitions = polled.value?.logs ?? [];
   const [log] = partitions;
-  if (log === undefined) return <Trouble of={polled} what="compaction and erasures" />;
+  if (log === undefined) return <LoadStatus of={polled} what="compaction and erasures" />;
   const isAtWork = partitions.some(({ compact, erasing }) => (compact ?? erasing) !== undefined);
   return (
     <>

@@ -21,7 +21,7 @@ import { visible } from "../data/record-text.js";
 import { request, requestChange, unsent } from "../data/requests.js";
 import { intervalFields } from "../data/settings.js";
 import { Action } from "../parts/actions.js";
-import { fieldOf, Trouble } from "../parts/basics.js";
+import { fieldOf, LoadStatus } from "../parts/basics.js";
 import {
   changesIn,
   NameField,
@@ -164,7 +164,7 @@ function RuleFields({ cron, timeZone = zoneName, everyMs = 3_600_000 }: Schedule
 function StoredRecord({ log, name }: Pick<InLog, "log"> & { readonly name: string }): VNode {
   const polled = usePoll(name, async () => find(log, name), { everyMs: Infinity });
   const { content, key = "" } = polled.value ?? {};
-  if (content === undefined) return <Trouble of={polled} what="its record" />;
+  if (content === undefined) return <LoadStatus of={polled} what="its record" />;
   return <RecordFields content={content} recordKey={key} />;
 }
 

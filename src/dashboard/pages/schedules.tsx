@@ -15,7 +15,7 @@ import { visible } from "../data/record-text.js";
 import { request, requestChange } from "../data/requests.js";
 import { exactDuration } from "../data/settings.js";
 import { Action } from "../parts/actions.js";
-import { Card, Step, Time, Trouble } from "../parts/basics.js";
+import { Card, LoadStatus, Step, Time } from "../parts/basics.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
 import { ChangeSchedule, CreateSchedule } from "./schedule-form.js";
@@ -67,7 +67,7 @@ export function Schedules(props: InLog): VNode {
   const next = polled.value?.next ?? undefined;
   return (
     <Card id="schedules" title="Schedules" tools={<CreateSchedule {...props} />}>
-      <Trouble of={polled} what="the schedules" />
+      <LoadStatus of={polled} what="the schedules" />
       <Table
         title="Schedules"
         columns={columns}

@@ -16,7 +16,7 @@ import { problemOf, request } from "../data/requests.js";
 import type { Problem } from "../data/requests.js";
 import { RecordSearch } from "../data/search.js";
 import type { Criteria, Match } from "../data/search.js";
-import { Card, fieldOf, Spoken, Time } from "../parts/basics.js";
+import { Card, fieldOf, LiveRegion, Time } from "../parts/basics.js";
 import { Key, Preview, RecordCard } from "../parts/record.js";
 import { paged, Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -196,7 +196,7 @@ function Results(props: InLogs & { readonly criteria: Criteria }): VNode {
         )}
         {foot}
       </Card>
-      <Spoken text={said} everyMs={5000} />
+      <LiveRegion text={said} everyMs={5000} />
     </div>
   );
 }

@@ -14,7 +14,7 @@ import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
 import { useTopic } from "../data/topics.js";
-import { Card, Chip, Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { Card, Chip, Facts, Heading, LoadStatus, Tabs } from "../parts/basics.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
 import { GroupList, useGroups } from "./groups.js";
@@ -62,7 +62,7 @@ export function TopicPage({ name }: { readonly name: string }): VNode {
         above={[["Logs", linkTo([])]]}
         beside={logs && <Chip>Topic with {counted(logs.length, "partition")}</Chip>}
       />
-      <Trouble of={isGone ? { problem: polled.problem } : polled} what="this topic" />
+      <LoadStatus of={isGone ? { problem: polled.problem } : polled} what="this topic" />
       {logs && <Parts key={logs[0]?.id} name={name} logs={logs} />}
     </>
   );

@@ -36,14 +36,14 @@ interface Form extends Shown {
 
 /** Makes a change, and returns a sentence that says what it did. */
 type Change = () => Promise<string>;
-type Asked = Form | (Question & { readonly change: Change });
+type OpenDialog = Form | (Question & { readonly change: Change });
 
 interface Result {
   readonly tone: "good" | "bad";
   readonly text: string;
 }
 
-const asked = new Signal<Asked | undefined>(undefined);
+const asked = new Signal<OpenDialog | undefined>(undefined);
 const result = new Signal<Result | undefined>(undefined);
 address.listen(() => {
   asked.set(undefined);
@@ -174,7 +174,7 @@ export function Dialogs(): VNode {
   );
 }
 
-function Dialog({ shown }: { readonly shown: Asked }): VNode {
+function Dialog({ shown }: { readonly shown: OpenDialog }): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
   const [typed, type] = useState("");
   const [state, setState] = useState<Result | "busy" | undefined>(undefined);

@@ -156,7 +156,7 @@ export function Step({ to, children }: Parent & { readonly to: string | false })
  * Says why data are missing or old. If the node doesn't answer at all, the page's banner does.
  * Until the first answer, it is `Pending`.
  */
-export function Trouble(props: {
+export function LoadStatus(props: {
   readonly of: Polled<unknown>;
   readonly what: string;
 }): VNode | null {
@@ -184,7 +184,7 @@ export function Time({ at }: { readonly at: string }): VNode {
 }
 
 /** Announces a text to people who use a screen reader, at a pace that they can follow. */
-export function Spoken(props: { readonly text: string; readonly everyMs: number }): VNode {
+export function LiveRegion(props: { readonly text: string; readonly everyMs: number }): VNode {
   const [spoken, speak] = useState("");
   const spokenAtMs = useRef(-Infinity);
   useEffect(() => {

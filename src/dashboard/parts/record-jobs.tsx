@@ -12,7 +12,7 @@ import { counted, fullTime } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import type { Tone } from "../data/verdict.js";
-import { Chip, Facts, Trouble } from "./basics.js";
+import { Chip, Facts, LoadStatus } from "./basics.js";
 import type { Fact } from "./basics.js";
 
 const queuesMax = 10;
@@ -44,7 +44,7 @@ export function RecordJobs(props: {
   });
   return (
     <>
-      <Trouble of={polled} what="its jobs" />
+      <LoadStatus of={polled} what="its jobs" />
       {facts.length > 0 && (
         <div class="card-body" id="record-jobs">
           <h3>Jobs, by queue</h3>

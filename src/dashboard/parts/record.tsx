@@ -15,7 +15,7 @@ import { usePoll } from "../data/poll.js";
 import { formatted, hexDump, hexOfBase64, recordOf, visible } from "../data/record-text.js";
 import type { Header, ShownRecord } from "../data/record-text.js";
 import { followWithToken } from "../data/requests.js";
-import { Card, Chip, Facts, Step, Time, Trouble } from "./basics.js";
+import { Card, Chip, Facts, LoadStatus, Step, Time } from "./basics.js";
 import type { Fact } from "./basics.js";
 import { RecordJobs } from "./record-jobs.js";
 
@@ -105,7 +105,7 @@ export function RecordCard(props: {
           <Step to={next < log.endOffset && linkWith({ record: next })}>Next</Step>
           <Step to={log.endOffset > 0 && linkWith({ record: log.endOffset - 1 })}>Newest</Step>
         </div>
-        <Trouble of={read} what="this record" />
+        <LoadStatus of={read} what="this record" />
         {read.value && <Whole record={read.value} path={path} />}
         {read.value && <RecordJobs log={log} offset={offset} />}
       </Card>
@@ -192,7 +192,7 @@ function Value({ record, path }: OfRecord & { readonly path: string }): VNode {
           </a>
         ))}
       </nav>
-      <Trouble of={bytes} what="the bytes" />
+      <LoadStatus of={bytes} what="the bytes" />
       <pre tabIndex={0} role="group" aria-label="Value" class={view === "Bytes" ? "dump" : ""}>
         {view === "JSON" &&
           pieces?.map(({ kind, text }) => <span class={kind}>{visible(text)}</span>)}

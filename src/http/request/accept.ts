@@ -28,7 +28,7 @@ export function preferredType<T extends string>(
  * What an Accept-Encoding header says about gzip (RFC 9110 §12.5.3). It is `wanted` if the header
  * allows no other compression, and `accepted` if it's one of several.
  */
-export function gzipWish(acceptEncoding: string): "refused" | "accepted" | "wanted" {
+export function gzipPreference(acceptEncoding: string): "refused" | "accepted" | "wanted" {
   const codings = acceptEncoding.split(",", 32).map(parseRange);
   const isGzip = ({ type }: MediaRange): boolean => type === "gzip" || type === "x-gzip";
   const any = codings.find(({ type }) => type === "*");

@@ -111,7 +111,10 @@ const stepWorkMin = 50;
  * An append's terms: the options that decide whether it's applied, and when it's answered. They are
  * unrelated to Raft's terms.
  */
-type Terms = Pick<AppendRequest, keyof Conditions | "producer" | "timeoutMs" | "writeConcern">;
+type AppendOptions = Pick<
+  AppendRequest,
+  keyof Conditions | "producer" | "timeoutMs" | "writeConcern"
+>;
 
 /** True for application/json and its relatives, such as application/cloudevents+json. */
 export function isJsonType(contentType: string | undefined): boolean {
@@ -253,7 +256,7 @@ export function isAppendParameter(name: string): boolean {
 /** The options of an append whose body has only values. */
 export interface QueryOptions extends Pick<ParsedAppend, "mayCreate" | "hasJobOptions"> {
   readonly envelope: Envelope;
-  readonly terms: Terms;
+  readonly terms: AppendOptions;
 }
 
 /** What the rest of a request adds to its query. */
@@ -301,7 +304,7 @@ export function queryOptionsOf(query: Query, context: QueryContext): QueryOption
   };
 }
 
-function queryConditions(query: Query, { idempotencyKey, isBatch }: QueryContext): Terms {
+function queryConditions(query: Query, { idempotencyKey, isBatch }: QueryContext): AppendOptions {
   const [cursor, ifUnchanged] = [query.text("cursor"), query.text("ifUnchanged")];
   const [job, unique] = [query.text("job"), query.text("unique")];
   return termsOf({
@@ -403,11 +406,11 @@ function jsonEnvelope(fields: Readonly<Record<string, unknown>>, added: Added): 
   return key === undefined ? { headers } : { key, headers };
 }
 
-/** Reads the append's `Terms` from a JSON body. @throws ProglogError `invalid-request` */
+/** Reads the append's `AppendOptions` from a JSON body. @throws ProglogError `invalid-request` */
 export function jsonConditions(
   fields: Readonly<Record<string, unknown>>,
   idempotencyKey: string | undefined,
-): Terms {
+): AppendOptions {
   const { expectedOffset, timeoutMs, w, writeConcern } = fields;
   return termsOf({
     expectedOffset: integerField("expectedOffset", expectedOffset, integer),
@@ -512,9 +515,12 @@ function concernOf(short: unknown, long: unknown): WriteConcern | undefined {
 }
 
 /** Removes the terms that are undefined. */
-function termsOf(given: { readonly [Name in keyof Terms]: Terms[Name] | undefined }): Terms {
+function termsOf(given: {
+  readonly [Name in keyof AppendOptions]: AppendOptions[Name] | undefined;
+}): AppendOptions {
   const { producer, timeoutMs, writeConcern } = given;
-  const terms: { -readonly [Name in keyof Terms]: Terms[Name] } = conditionsIn(given) ?? {};
+  const terms: { -readonly [Name in keyof AppendOptions]: AppendOptions[Name] } =
+    conditionsIn(given) ?? {};
   if (producer !== undefined) terms.producer = producer;
   if (timeoutMs !== undefined) terms.timeoutMs = timeoutMs;
   if (writeConcern !== undefined) terms.writeConcern = writeConcern;

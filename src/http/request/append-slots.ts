@@ -5,7 +5,7 @@
  * for a long time, so patient appends have separate slots, and can't starve other appends.
  */
 import { ProglogError } from "../../common/errors.js";
-import { isPatient } from "../../service/api.js";
+import { waitsForReplication } from "../../service/api.js";
 import type { AppendRequest } from "../../service/api.js";
 import { Budget } from "./budget.js";
 
@@ -26,7 +26,7 @@ export class AppendSlots {
    * @throws ProglogError `overloaded` if none is free.
    */
   take({ records, writeConcern }: AppendRequest): () => void {
-    const patient = isPatient(writeConcern);
+    const patient = waitsForReplication(writeConcern);
     const slots = patient ? this.#patient : this.#quick;
     // Other appends release their records at the commit. A patient append holds them until it's
     // answered, so its bytes need their own limit.

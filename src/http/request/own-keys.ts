@@ -7,7 +7,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
 import { hasRange } from "../../security/key-scope.js";
 import type { KeyRange } from "../../security/key-scope.js";
-import type { Pass } from "../../security/pass.js";
+import type { Permissions } from "../../security/pass.js";
 import type { ListPage } from "../../service/api.js";
 import type { Exchange } from "../exchange.js";
 import { Query } from "./query.js";
@@ -59,7 +59,7 @@ export function checkOwnRange(exchange: Exchange, wanted: KeyRange): void {
   });
 }
 
-function checkQuery(pass: Pass, query: string, isStream: boolean): void {
+function checkQuery(pass: Permissions, query: string, isStream: boolean): void {
   const { keys } = pass;
   if (keys === undefined) return;
   const given = new Query(query, () => true);

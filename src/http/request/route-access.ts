@@ -8,7 +8,7 @@ import { ProglogError } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
 import { basicPasswordOf, bearerOf } from "../../security/access.js";
 import type { Right } from "../../security/access.js";
-import type { Pass } from "../../security/pass.js";
+import type { Permissions } from "../../security/pass.js";
 import type { Exchange } from "../exchange.js";
 import { invalid } from "./json-body.js";
 
@@ -69,7 +69,7 @@ export function checkAccess(
     if (route.isProbe !== true) host.access.admit(caller);
     return undefined;
   }
-  const checkPass = (pass: Pass): void => {
+  const checkPass = (pass: Permissions): void => {
     if (host.access?.rules.isEnforced === true || pass === visit.pass.trial)
       checkQueryToken(route, exchange, pass);
     const scope = pass.scopeOf(needs);
@@ -95,7 +95,11 @@ function tokenOf({ request, queryTokens, isIngest }: Exchange): string | undefin
   throw invalid("Give one token, in Authorization or as access_token.", "access_token");
 }
 
-function checkQueryToken(route: GuardedRoute, { queryTokens, host }: Exchange, pass: Pass): void {
+function checkQueryToken(
+  route: GuardedRoute,
+  { queryTokens, host }: Exchange,
+  pass: Permissions,
+): void {
   const { signed, refusal } = pass;
   if (queryTokens.length === 0 || refusal !== undefined) return;
   const leftMs = (signed?.expiresMs ?? Infinity) - host.clock.wallNow();

@@ -10,7 +10,7 @@ import { constants, gzip } from "node:zlib";
 
 import { Semaphore } from "../../common/semaphore.js";
 import { isFromProxy } from "../request/proxy.js";
-import { gzipWish } from "../request/accept.js";
+import { gzipPreference } from "../request/accept.js";
 
 /** A shorter answer fits one packet anyway. */
 export const gzipBytesMin = 1400;
@@ -30,10 +30,10 @@ const loopbackPattern = /^(?:(?:::ffff:)?127\.|::1$)/;
  * twice as long, and `fetch` always accepts it. So such a caller gets it only by asking for gzip
  * alone, or as a proxy for somebody else.
  */
-export function paysForCaller({ headers, socket }: IncomingMessage): boolean {
+export function shouldCompress({ headers, socket }: IncomingMessage): boolean {
   const accepted = headers["accept-encoding"];
   if (accepted === undefined) return false;
-  const wish = gzipWish(accepted);
+  const wish = gzipPreference(accepted);
   if (wish !== "accepted") return wish === "wanted";
   const isLocal = loopbackPattern.test(socket.remoteAddress ?? "");
   return !isLocal || isFromProxy(headers);

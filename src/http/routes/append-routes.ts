@@ -6,7 +6,7 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { finish } from "../../common/work-budget.js";
-import { isCommitted, isPatient } from "../../service/api.js";
+import { isCommitted, waitsForReplication } from "../../service/api.js";
 import type { AppendAnswer, AppendRequest } from "../../service/api.js";
 import { waitFor } from "../../service/waiting.js";
 import type { Exchange } from "../exchange.js";
@@ -281,7 +281,7 @@ async function prepare(exchange: Exchange, parsed: ParsedAppend): Promise<void> 
 function produce(exchange: Exchange, given: AppendRequest, relay: boolean): Promise<AppendAnswer> {
   const { log, span } = exchange;
   const request = span === undefined ? given : { ...given, span };
-  return isPatient(request.writeConcern)
+  return waitsForReplication(request.writeConcern)
     ? exchange.patiently((signal) => log.produce(request, { relay, signal }))
     : log.produce(request, { relay });
 }

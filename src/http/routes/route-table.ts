@@ -7,7 +7,7 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
-import { checkMeantCluster } from "../../service/cluster/meant-cluster.js";
+import { checkClusterId } from "../../service/cluster/meant-cluster.js";
 import type { Exchange } from "../exchange.js";
 import { OtherKeyError } from "../request/own-keys.js";
 import { traceRequest } from "../request/request-span.js";
@@ -112,7 +112,7 @@ async function serve(route: Route, exchange: Exchange, parameters: string[]): Pr
       if (exchange.isClosed || exchange.request.destroyed) return;
     }
     const named = exchange.request.headers["x-proglog-cluster-id"];
-    if (typeof named === "string") checkMeantCluster(named, exchange.host.cluster.identify());
+    if (typeof named === "string") checkClusterId(named, exchange.host.cluster.identify());
     await route.serve(exchange, ...parameters);
   } catch (error) {
     if (!(error instanceof OtherKeyError)) exchange.visit.noteFailure(error);

@@ -4,7 +4,7 @@
  */
 import type { Api } from "../api.js";
 import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.js";
-import { leftOutApis } from "./left-out.js";
+import { unsupportedApis } from "./left-out.js";
 import { describeLogDirsApi, metadataApis } from "./metadata.js";
 import type { AdminParts } from "./parts.js";
 import {
@@ -25,5 +25,5 @@ export function adminApis(parts: AdminParts): readonly Api[] {
     alterConfigsApi,
     incrementalAlterConfigsApi,
   ].map((make) => make(parts));
-  return [...metadataApis(parts), ...others, ...leftOutApis];
+  return [...metadataApis(parts), ...others, ...unsupportedApis];
 }

@@ -29,7 +29,7 @@ import {
   until,
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
-import { catchUp, checkTopic, mapChanges, mapEach, noted, unknownTopic } from "./parts.js";
+import { audited, catchUp, checkTopic, mapChanges, mapEach, unknownTopic } from "./parts.js";
 import { localNames } from "./local-limits.js";
 import type { AdminParts } from "./parts.js";
 import { itemsOf, typeOf, types } from "./setting-rules.js";
@@ -234,9 +234,9 @@ async function alter(
   try {
     checkTopic(call, "admin", name);
     await change(parts, name, isTrial, replace);
-    return { type, name, ...noted(call, { name, isTrial }, noFailure) };
+    return { type, name, ...audited(call, { name, isTrial }, noFailure) };
   } catch (error) {
-    return { type, name, ...noted(call, { name, isTrial }, failureOf(error, "controller")) };
+    return { type, name, ...audited(call, { name, isTrial }, failureOf(error, "controller")) };
   }
 }
 

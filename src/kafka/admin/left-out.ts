@@ -215,7 +215,7 @@ const scramApis = [
   }),
 ];
 
-export const leftOutApis: readonly Api[] = [
+export const unsupportedApis: readonly Api[] = [
   ...aclApis,
   ...placementApis,
   ...quotaApis,

@@ -18,7 +18,7 @@
  */
 import { everyLog } from "../../security/log-scope.js";
 import type { Topic } from "../../service/logs/topics.js";
-import { api, surveyWork } from "../api.js";
+import { api, fullScanWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { waitForLeader } from "../leader-wait.js";
 import { codes, failureOf, noFailure } from "../wire/codes.js";
@@ -40,7 +40,7 @@ import {
   struct,
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
-import { catchUp, checkTopic, isTopicId, mapEach, noted } from "./parts.js";
+import { audited, catchUp, checkTopic, isTopicId, mapEach } from "./parts.js";
 import type { AdminParts } from "./parts.js";
 
 const wanted = struct({ id: since(10, uuid), name: string });
@@ -91,7 +91,7 @@ const createdMax = 100;
 
 /** Metadata and DescribeCluster. */
 export function metadataApis(parts: AdminParts): readonly Api[] {
-  const look: Look = async () => {
+  const look: AwaitCatchUp = async () => {
     const isCurrent = await catchUp(parts);
     const hasBeenCurrent = isCurrent || parts.services.catchUp.hasBeenDone;
     // The ids of brokers depend on the disk format, which this node may not have heard of yet.
@@ -101,11 +101,11 @@ export function metadataApis(parts: AdminParts): readonly Api[] {
 }
 
 /** Waits briefly until the node has caught up. Undefined if it can't even describe the brokers. */
-type Look = () => Promise<
+type AwaitCatchUp = () => Promise<
   { readonly isCurrent: boolean; readonly hasBeenCurrent: boolean } | undefined
 >;
 
-function metadataApi(parts: AdminParts, look: Look): Api {
+function metadataApi(parts: AdminParts, look: AwaitCatchUp): Api {
   const { services } = parts;
   return api({
     key: 3,
@@ -135,7 +135,7 @@ function metadataApi(parts: AdminParts, look: Look): Api {
         isCurrent = await waitForLeader(parts, call.signal);
         if (!isCurrent) return "close";
       }
-      if (wantsAll) await call.turn(surveyWork);
+      if (wantsAll) await call.turn(fullScanWork);
       const found = wantsAll
         ? visibleTopics(services, call).map((topic): Found => [wanted.absent, topic])
         : await findTopics(parts, call, some, { isCurrent, mayCreate });
@@ -189,7 +189,7 @@ function clusterOperations(call: KafkaCall, isWanted: boolean): number {
 
 const endpoints = { brokers: 1, controllers: 2 };
 
-function describeClusterApi({ brokers }: AdminParts, look: Look): Api {
+function describeClusterApi({ brokers }: AdminParts, look: AwaitCatchUp): Api {
   return api({
     key: 60,
     name: "DescribeCluster",
@@ -247,9 +247,9 @@ async function findTopics(
     if (++createdCount > createdMax) return codes.leaderNotAvailable;
     try {
       await createOnDemand(parts, name);
-      noted(call, { name }, noFailure);
+      audited(call, { name }, noFailure);
     } catch (error) {
-      noted(call, { name }, failureOf(error, "controller"));
+      audited(call, { name }, failureOf(error, "controller"));
       throw error;
     }
     await catchUp(parts);
@@ -301,7 +301,7 @@ export function describeLogDirsApi({ services }: AdminParts): Api {
       const wanted = new Map(
         asked.topics?.map(({ name, partitions }) => [name, new Set(partitions)]),
       );
-      await call.turn(surveyWork);
+      await call.turn(fullScanWork);
       // The list only fails while a snapshot is being installed. The sizes are unknown then,
       // and Java retries no code.
       const page = await services.logs.list({ limit: Infinity }).catch(() => undefined);

@@ -113,7 +113,11 @@ interface ChangedTopic {
 }
 
 /** Puts the result of a change into the audit trail, and returns it. */
-export function noted(call: KafkaCall, { name, isTrial }: ChangedTopic, result: Failure): Failure {
+export function audited(
+  call: KafkaCall,
+  { name, isTrial }: ChangedTopic,
+  result: Failure,
+): Failure {
   if (isTrial !== true) call.noteChange?.({ log: name }, result.errorCode);
   return result;
 }
@@ -131,8 +135,8 @@ export async function changeTopic(
       throw new KafkaError("notController", "Only the controller changes topics. Ask that broker.");
     }
     await change();
-    return noted(call, topic, noFailure);
+    return audited(call, topic, noFailure);
   } catch (error) {
-    return noted(call, topic, failureOf(error, "controller"));
+    return audited(call, topic, failureOf(error, "controller"));
   }
 }

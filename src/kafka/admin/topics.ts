@@ -34,13 +34,13 @@ import {
 import type { Failure } from "../wire/codes.js";
 import type { ValueOf } from "../wire/types.js";
 import {
+  audited,
   catchUp,
   changeTopic,
   checkTopic,
   isTopicId,
   mapChanges,
   mapEach,
-  noted,
   takesChanges,
   unknownTopic,
 } from "./parts.js";
@@ -287,11 +287,11 @@ export function deleteRecordsApi(parts: AdminParts): Api {
         name,
         partitions: await mapEach(partitions, call, async ({ index, offset }) =>
           trim(call, name, index, offset).then(
-            (startOffset) => ({ index, startOffset, ...noted(call, { name }, noFailure) }),
+            (startOffset) => ({ index, startOffset, ...audited(call, { name }, noFailure) }),
             (error: unknown) => ({
               index,
               startOffset: -1,
-              ...noted(call, { name }, failureOf(error, "partition")),
+              ...audited(call, { name }, failureOf(error, "partition")),
             }),
           ),
         ),

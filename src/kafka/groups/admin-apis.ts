@@ -7,7 +7,7 @@
 import { topicOf } from "../../common/api/log-description.js";
 import type { Right } from "../../security/access.js";
 import type { StoredOffset } from "../../service/cursors/group-offsets.js";
-import { api, surveyWork } from "../api.js";
+import { api, fullScanWork } from "../api.js";
 import type { Api, KafkaCall, Leadership } from "../api.js";
 import { waitForLeader } from "../leader-wait.js";
 import type { LeaderWaitParts } from "../leader-wait.js";
@@ -30,7 +30,7 @@ import type { GroupsParts } from "./answers.js";
 import type { Group } from "./group.js";
 
 /** The offsets of the wanted groups; empty if the leader couldn't confirm them. */
-interface Survey {
+interface OffsetScan {
   readonly errorCode: number;
   readonly stored: ReadonlyMap<string, readonly StoredOffset[]>;
 }
@@ -40,11 +40,11 @@ async function survey(
   { coordinator, offsets }: GroupsParts,
   call: KafkaCall,
   groupIds?: readonly string[],
-): Promise<Survey> {
+): Promise<OffsetScan> {
   const errorCode = await codeAfter(async () => {
     await coordinator.open();
     await offsets.confirm();
-    await call.turn(surveyWork);
+    await call.turn(fullScanWork);
     coordinator.checkOpen();
   });
   const names = new Set(errorCode === codes.none ? (groupIds ?? offsets.names()) : []);
@@ -194,7 +194,7 @@ export function describeGroups(parts: GroupsParts): Api {
 /** Version 1 adds nothing. 2 is flexible. */
 export function deleteGroups(parts: GroupsParts): Api {
   const { coordinator, offsets } = parts;
-  const remove = async (call: KafkaCall, groupId: string, all: Survey): Promise<void> => {
+  const remove = async (call: KafkaCall, groupId: string, all: OffsetScan): Promise<void> => {
     const group = coordinator.findFor(call, groupId);
     const stored = all.stored.get(groupId) ?? [];
     if (summaryOf(call, group, stored) === undefined) throw new KafkaError("groupIdNotFound");

@@ -15,11 +15,11 @@ import type { GroupMembers } from "../../service/cursors/group-members.js";
 import { groupOf, isGroupName } from "../../service/cursors/group-names.js";
 import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
 import { KafkaError } from "../wire/codes.js";
-import { rosterOf } from "./group-rows.js";
-import { emptyRoster } from "./group.js";
-import type { Group, Joined, Membership, Roster } from "./group.js";
-import { profileOf } from "./member.js";
-import type { Application, Caller } from "./member.js";
+import { groupMetadataOf } from "./group-rows.js";
+import { emptyGroupMetadata } from "./group.js";
+import type { Group, GroupMetadata, Joined, Membership } from "./group.js";
+import { memberMetadataOf } from "./member.js";
+import type { Caller, JoinMetadata } from "./member.js";
 import { SavedGroup } from "./saved-group.js";
 import type { SavedGroupParts } from "./saved-group.js";
 
@@ -58,7 +58,7 @@ interface CoordinatorParts {
   readonly limits?: Partial<GroupLimits> | undefined;
 }
 
-export interface JoinRequest extends Application {
+export interface JoinRequest extends JoinMetadata {
   readonly groupId: string;
   /** Empty for a new member. */
   readonly memberId: string;
@@ -193,7 +193,7 @@ export class Coordinator {
     }
     const wantedMs = request.rebalanceTimeoutMs > 0 ? request.rebalanceTimeoutMs : sessionTimeoutMs;
     const rebalanceTimeoutMs = Math.min(wantedMs, rebalanceMsMax);
-    const profile = profileOf({ ...request, rebalanceTimeoutMs }, call);
+    const profile = memberMetadataOf({ ...request, rebalanceTimeoutMs }, call);
     if (group?.isFenced(request) === true) throw new KafkaError("fencedInstanceId");
     if (group?.has(memberId) === true) return group.join(memberId, profile, call.signal);
     const known = this.findFor(call, groupId);
@@ -223,10 +223,10 @@ export class Coordinator {
   #create(groupId: string): Group {
     if (this.#groups.size >= this.#limits.groupsMax) this.#dropEmpty();
     if (this.#groups.size >= this.#limits.groupsMax) throw new KafkaError("groupMaxSizeReached");
-    return this.#add(groupId, emptyRoster(this.#parts.store.generationFloor));
+    return this.#add(groupId, emptyGroupMetadata(this.#parts.store.generationFloor));
   }
 
-  #add(groupId: string, roster: Roster): Group {
+  #add(groupId: string, roster: GroupMetadata): Group {
     const saved = new SavedGroup(groupId, roster, this.#groupParts);
     this.#groups.set(groupId, saved);
     return saved.group;
@@ -254,7 +254,7 @@ export class Coordinator {
   #startTerm(term: number): void {
     this.#term = term;
     for (const stored of this.#parts.store.all()) {
-      this.#add(groupOf(stored.row.group) ?? stored.row.group, rosterOf(stored));
+      this.#add(groupOf(stored.row.group) ?? stored.row.group, groupMetadataOf(stored));
     }
     this.#parts.store.coordinator = {
       names: () => this.#groups.keys(),

@@ -4,10 +4,10 @@
  */
 import type { StoredGroup } from "../../machine/group-table.js";
 import type { GroupMemberRow } from "../../storage/checkpoint/rows.js";
-import type { Roster, Seat } from "./group.js";
+import type { AssignedMember, GroupMetadata } from "./group.js";
 import { copyOf, withBytes } from "./member.js";
 
-export function rowOf(group: string, { id, profile, assignment }: Seat): GroupMemberRow {
+export function rowOf(group: string, { id, profile, assignment }: AssignedMember): GroupMemberRow {
   const { protocolType: _type, bytes: _bytes, protocols, topics, ...rest } = profile;
   return {
     group,
@@ -19,13 +19,13 @@ export function rowOf(group: string, { id, profile, assignment }: Seat): GroupMe
   };
 }
 
-export function rosterOf({ row, members }: StoredGroup): Roster {
+export function groupMetadataOf({ row, members }: StoredGroup): GroupMetadata {
   const { group: _group, memberIds, ...rest } = row;
   const rows = memberIds.flatMap((id) => members.get(id) ?? []);
   return { ...rest, seats: rows.map((member) => seatOf(member, row.protocolType)) };
 }
 
-function seatOf(row: GroupMemberRow, protocolType: string): Seat {
+function seatOf(row: GroupMemberRow, protocolType: string): AssignedMember {
   const { group: _group, id, assignment, topics, ...rest } = row;
   const protocols = new Map(row.protocols.map(([name, metadata]) => [name, bytesIn(metadata)]));
   const profile = withBytes({ ...rest, protocolType, protocols, topics });

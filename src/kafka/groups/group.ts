@@ -16,7 +16,7 @@ import type { Clock, Timer } from "../../common/clock.js";
 import { KafkaError } from "../wire/codes.js";
 import type { CodeName } from "../wire/codes.js";
 import { chosenProtocol, copyOf, hasSameTopics, isSame, sharedProtocols } from "./member.js";
-import type { Caller, Profile } from "./member.js";
+import type { Caller, MemberMetadata } from "./member.js";
 
 export type GroupState = "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable";
 
@@ -43,24 +43,27 @@ export interface Joined extends Membership {
 }
 
 /** A member's place in its group. */
-export interface Seat {
+export interface AssignedMember {
   readonly id: string;
-  readonly profile: Profile;
+  readonly profile: MemberMetadata;
   readonly assignment: Buffer;
 }
 
 /** The state of a group that the next coordinator needs. */
-export interface Roster {
+export interface GroupMetadata {
   readonly generation: number;
   /** False during a rebalance. The next coordinator starts that rebalance again. */
   readonly isStable: boolean;
   readonly protocolType: string;
   readonly protocol: string;
   readonly leaderId: string;
-  readonly seats: readonly Seat[];
+  readonly seats: readonly AssignedMember[];
 }
 
-export interface MemberDescription extends Pick<Profile, "instanceId" | "clientId" | "clientHost"> {
+export interface MemberDescription extends Pick<
+  MemberMetadata,
+  "instanceId" | "clientId" | "clientHost"
+> {
   readonly memberId: string;
   readonly metadata: Buffer;
   readonly assignment: Buffer;
@@ -95,7 +98,7 @@ export interface GroupParts {
 
 interface Member {
   id: string;
-  profile: Profile;
+  profile: MemberMetadata;
   assignment: Buffer;
   /** True until a join has been answered. */
   isNew: boolean;
@@ -109,7 +112,7 @@ const nothing = Buffer.alloc(0);
 const generationMax = 2 ** 31 - 1;
 
 /** A group without members, whose first generation follows the given one. */
-export function emptyRoster(generation: number): Roster {
+export function emptyGroupMetadata(generation: number): GroupMetadata {
   return { generation, isStable: false, protocolType: "", protocol: "", leaderId: "", seats: [] };
 }
 
@@ -127,7 +130,7 @@ export class Group {
   #timer: Timer | undefined;
 
   /** Goes on from a roster. Each member's session starts now. */
-  constructor(roster: Roster, parts: GroupParts) {
+  constructor(roster: GroupMetadata, parts: GroupParts) {
     this.#parts = parts;
     this.#generation = roster.generation;
     this.#protocolType = roster.protocolType;
@@ -146,7 +149,7 @@ export class Group {
   }
 
   /** Leaves out members that have never been in a generation. They can't own anything. */
-  roster(): Roster {
+  roster(): GroupMetadata {
     const seats = [...this.#members.values()]
       .filter(({ isNew }) => !isNew)
       .map(({ id, profile, assignment }) => ({ id, profile, assignment }));
@@ -219,7 +222,7 @@ export class Group {
     return [...this.topics()].every((topic) => caller.may("read", topic));
   }
 
-  #profiles(): Profile[] {
+  #profiles(): MemberMetadata[] {
     return Array.from(this.#members.values(), ({ profile }) => profile);
   }
 
@@ -227,7 +230,7 @@ export class Group {
    * Adds a member, or takes its new profile. With a new id and a known instance id, it takes over
    * the place of that instance. Resolves when its next generation is complete.
    */
-  async join(memberId: string, profile: Profile, signal: AbortSignal): Promise<Joined> {
+  async join(memberId: string, profile: MemberMetadata, signal: AbortSignal): Promise<Joined> {
     const known = this.#members.get(memberId) ?? this.#instance(profile.instanceId);
     this.#checkJoin(known, profile);
     const { id: formerId, profile: former } = known ?? { id: memberId };
@@ -259,7 +262,7 @@ export class Group {
   }
 
   /** True if a member that joins again can go on without a rebalance. */
-  #keepsGeneration({ id, profile }: Member, former: Profile, isRestart: boolean): boolean {
+  #keepsGeneration({ id, profile }: Member, former: MemberMetadata, isRestart: boolean): boolean {
     if (isRestart) {
       // Its metadata has changed, because it owns nothing now. Before the group is stable, the
       // group's leader may be assigning to the former id.
@@ -272,7 +275,7 @@ export class Group {
     return this.#state === "Stable" ? id !== this.#leaderId : this.#state === "CompletingRebalance";
   }
 
-  #checkJoin(known: Member | undefined, profile: Profile): void {
+  #checkJoin(known: Member | undefined, profile: MemberMetadata): void {
     const { room, membersMax } = this.#parts;
     const others = this.#profiles().filter((other) => other !== known?.profile);
     const isOtherType = others.length > 0 && profile.protocolType !== this.#protocolType;

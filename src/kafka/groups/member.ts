@@ -12,7 +12,7 @@ export interface Caller {
 }
 
 /** A member describes itself like this each time that it joins. */
-export interface Application {
+export interface JoinMetadata {
   /** Names a static member, which keeps its place if it restarts. */
   readonly instanceId: string | null;
   readonly clientId: string;
@@ -25,7 +25,7 @@ export interface Application {
   readonly protocols: readonly { readonly name: string; readonly metadata: Buffer }[];
 }
 
-export interface Profile extends Omit<Application, "protocols"> {
+export interface MemberMetadata extends Omit<JoinMetadata, "protocols"> {
   /** The metadata for each protocol, best first. */
   readonly protocols: ReadonlyMap<string, Buffer>;
   /** The topics that it subscribes to and may read; undefined if it isn't a consumer. */
@@ -44,7 +44,7 @@ const memberBytes = 1024;
 const itemBytes = 128;
 
 /** @throws KafkaError if the application has no protocols, or is too large. */
-export function profileOf(application: Application, caller: Caller): Profile {
+export function memberMetadataOf(application: JoinMetadata, caller: Caller): MemberMetadata {
   const { instanceId, clientId, clientHost, protocolType, protocols } = application;
   if (protocolType === "" || protocols.length === 0 || protocols.length > protocolsMax) {
     throw new KafkaError("inconsistentGroupProtocol");
@@ -69,14 +69,14 @@ export function profileOf(application: Application, caller: Caller): Profile {
 }
 
 /** Adds the memory that a profile takes. */
-export function withBytes(profile: Omit<Profile, "bytes">): Profile {
+export function withBytes(profile: Omit<MemberMetadata, "bytes">): MemberMetadata {
   const texts = textsOf(profile);
   const metadataBytes = [...profile.protocols.values()].reduce((sum, one) => sum + one.length, 0);
   const bytes = memberBytes + metadataBytes + texts.length * itemBytes + storedBytesOf(texts);
   return { ...profile, bytes };
 }
 
-function textsOf(profile: Omit<Profile, "bytes">): string[] {
+function textsOf(profile: Omit<MemberMetadata, "bytes">): string[] {
   const { instanceId, clientId, protocolType, protocols, topics = [] } = profile;
   return [instanceId ?? "", clientId, protocolType, ...protocols.keys()].concat(topics);
 }
@@ -105,7 +105,7 @@ function topicsIn(metadata: Buffer | undefined): string[] | undefined {
 }
 
 /** True if both ask for the same, so the group needs no new assignment. */
-export function isSame(one: Profile, other: Profile): boolean {
+export function isSame(one: MemberMetadata, other: MemberMetadata): boolean {
   const others = [...other.protocols];
   return (
     one.protocols.size === others.length &&
@@ -116,20 +116,20 @@ export function isSame(one: Profile, other: Profile): boolean {
 }
 
 /** True unless the two are consumers of different topics. */
-export function hasSameTopics(one: Profile, other: Profile): boolean {
+export function hasSameTopics(one: MemberMetadata, other: MemberMetadata): boolean {
   const topics = new Set(one.topics);
   const others = other.topics ?? [];
   return topics.size === others.length && others.every((topic) => topics.has(topic));
 }
 
 /** The protocols that all of these members know. */
-export function sharedProtocols(profiles: readonly Profile[]): string[] {
+export function sharedProtocols(profiles: readonly MemberMetadata[]): string[] {
   const names = [...(profiles[0]?.protocols.keys() ?? [])];
   return names.filter((name) => profiles.every(({ protocols }) => protocols.has(name)));
 }
 
 /** The shared protocol that most members like best. */
-export function chosenProtocol(profiles: readonly Profile[]): string {
+export function chosenProtocol(profiles: readonly MemberMetadata[]): string {
   const votes = new Map(sharedProtocols(profiles).map((name) => [name, 0]));
   for (const { protocols } of profiles) {
     const best = [...protocols.keys()].find((name) => votes.has(name)) ?? "";

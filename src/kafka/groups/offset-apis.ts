@@ -7,7 +7,7 @@
 import { partitionName, topicOf } from "../../common/api/log-description.js";
 import type { OffsetFault, StoredOffset } from "../../service/cursors/group-offsets.js";
 import type { Topics } from "../../service/logs/topics.js";
-import { api, surveyWork } from "../api.js";
+import { api, fullScanWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { KafkaError, codes } from "../wire/codes.js";
 import {
@@ -195,7 +195,9 @@ export function offsetFetch(parts: GroupsParts): Api {
 }
 
 function lookupWork(topics: ValueOf<typeof asked>): number {
-  return topics?.reduce((sum, { partitions }) => sum + 1 + partitions.length / 2, 0) ?? surveyWork;
+  return (
+    topics?.reduce((sum, { partitions }) => sum + 1 + partitions.length / 2, 0) ?? fullScanWork
+  );
 }
 
 /** The partitions of those offsets that the caller may see. */
@@ -245,7 +247,7 @@ export function offsetDelete(parts: GroupsParts, topics: Pick<Topics, "logOf">):
         await coordinator.open();
         coordinator.find(groupId);
         await offsets.confirm();
-        await call.turn(surveyWork);
+        await call.turn(fullScanWork);
         const group = coordinator.findFor(call, groupId);
         if (group === undefined && offsets.of(groupId).length === 0) {
           throw new KafkaError("groupIdNotFound");

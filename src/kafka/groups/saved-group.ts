@@ -11,7 +11,7 @@ import type { GroupMembers } from "../../service/cursors/group-members.js";
 import { cursorNameOf } from "../../service/cursors/group-names.js";
 import { rowOf } from "./group-rows.js";
 import { Group } from "./group.js";
-import type { GroupParts, Roster, Seat } from "./group.js";
+import type { AssignedMember, GroupMetadata, GroupParts } from "./group.js";
 
 export interface SavedGroupParts extends Omit<GroupParts, "onChange"> {
   readonly store: Pick<GroupMembers, "canSave" | "save">;
@@ -28,7 +28,7 @@ export class SavedGroup {
   readonly #name: string;
   readonly #parts: SavedGroupParts;
   /** The members whose rows are known, by id. */
-  #rows: ReadonlyMap<string, Seat>;
+  #rows: ReadonlyMap<string, AssignedMember>;
   #changeCount = 0;
   #savedCount = 0;
   #saving: Promise<void> | undefined;
@@ -36,7 +36,7 @@ export class SavedGroup {
   #isClosed = false;
 
   /** @param roster The group as the cluster has it. */
-  constructor(groupId: string, roster: Roster, parts: SavedGroupParts) {
+  constructor(groupId: string, roster: GroupMetadata, parts: SavedGroupParts) {
     this.#name = cursorNameOf(groupId);
     this.#parts = parts;
     this.#rows = byId(roster.seats);
@@ -99,7 +99,7 @@ export class SavedGroup {
     this.saveSoon();
   }
 
-  async #write({ seats, isStable, ...rest }: Roster): Promise<void> {
+  async #write({ seats, isStable, ...rest }: GroupMetadata): Promise<void> {
     const group = this.#name;
     const row = { ...rest, group, memberIds: seats.map(({ id }) => id) };
     // Nobody reads the assignments of a group that isn't stable.
@@ -121,16 +121,16 @@ export class SavedGroup {
   }
 }
 
-function byId(seats: readonly Seat[]): Map<string, Seat> {
+function byId(seats: readonly AssignedMember[]): Map<string, AssignedMember> {
   return new Map(seats.map((seat) => [seat.id, seat]));
 }
 
 /** Divides members among entries. There is at least one entry. */
 function portionsOf(
-  seats: readonly Seat[],
+  seats: readonly AssignedMember[],
   entryBytes: number,
-): { seats: Seat[]; bytes: number }[] {
-  let last = { seats: [] as Seat[], bytes: 0 };
+): { seats: AssignedMember[]; bytes: number }[] {
+  let last = { seats: [] as AssignedMember[], bytes: 0 };
   const portions = [last];
   for (const seat of seats) {
     if (last.bytes >= entryBytes) {

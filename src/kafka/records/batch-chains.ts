@@ -13,7 +13,7 @@ import { batchAt } from "./batch-layout.js";
 import type { Partition } from "./partitions.js";
 
 /** What has become of a batch. */
-export interface Fate {
+export interface BatchOutcome {
   /** The sequence that follows the batch. */
   readonly end: number;
   readonly isWritten: Promise<boolean>;
@@ -23,7 +23,7 @@ export interface Fate {
 
 export interface Link {
   /** Undefined if no batch that ends at this one's sequence is under way or has just failed. */
-  readonly before: Fate | undefined;
+  readonly before: BatchOutcome | undefined;
   /** Must be called once. */
   readonly settle: (errorCode: number) => void;
 }
@@ -37,8 +37,8 @@ export class BatchChains {
   /** Each connection has one signal. */
   readonly #connections = new WeakMap<AbortSignal, number>();
   #connectionCount = 0;
-  #newer = new Map<string, Fate>();
-  #older = new Map<string, Fate>();
+  #newer = new Map<string, BatchOutcome>();
+  #older = new Map<string, BatchOutcome>();
 
   /** Notes a batch, which hasn't been checked yet. */
   add(connection: AbortSignal, { topic, index }: Partition, batch: Buffer): Link {
@@ -49,7 +49,7 @@ export class BatchChains {
     const sequence = batch.readInt32BE(batchAt.sequence);
     const last = this.#newer.get(key) ?? this.#older.get(key);
     let resolve: (isWritten: boolean) => void;
-    const fate: Fate = {
+    const fate: BatchOutcome = {
       end: (sequence + batch.readInt32BE(batchAt.count)) % wrapSequence,
       isWritten: new Promise((done) => (resolve = done)),
       errorCode: undefined,

@@ -28,7 +28,7 @@ const sharedBytes = 16 * 1024;
 /** Offsets within a batch are 32-bit numbers with a sign. */
 const sharedSpanMax = 2 ** 30;
 
-export interface Room {
+export interface SizeLimit {
   readonly bytesMax: number;
   /** True: the first record may exceed `bytesMax`, so that its reader isn't stuck. */
   readonly takesFirst: boolean;
@@ -39,11 +39,11 @@ export class BatchEncoder {
   count = 0;
   /** The offset after the last record; 0 without records. */
   endOffset = 0;
-  readonly #room: Room;
+  readonly #room: SizeLimit;
   readonly #sink = new Sink({ expected: 0, max: Infinity });
   #open: OpenBatch | undefined;
 
-  constructor(room: Room) {
+  constructor(room: SizeLimit) {
     this.#room = room;
   }
 

@@ -9,7 +9,7 @@ import type { Clock, Timer } from "../../common/clock.js";
 import { isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService } from "../../service/api.js";
-import { ColdPlaces } from "../../service/records/read-places.js";
+import { ColdReadPermits } from "../../service/records/read-places.js";
 import { batchesFrom } from "./partitions.js";
 
 /** What a fetch wants of a partition. */
@@ -47,7 +47,7 @@ export class ColdRead {
   }
 
   /** Never rejects. */
-  async run(places: ColdPlaces, clock: Clock): Promise<void> {
+  async run(places: ColdReadPermits, clock: Clock): Promise<void> {
     const { signal } = this.#ending;
     const batches: RecordBatch[] = [];
     let result: ColdResult = { batches };
@@ -99,13 +99,13 @@ export class ColdRead {
 
 export class ColdReads {
   readonly #clock: Clock;
-  readonly #places: ColdPlaces;
+  readonly #places: ColdReadPermits;
   /** By the signal of their connection, and by their log. */
   readonly #reads = new WeakMap<AbortSignal, Map<number, ColdRead>>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
-    this.#places = new ColdPlaces(clock, limits);
+    this.#places = new ColdReadPermits(clock, limits);
   }
 
   /** The read that an earlier fetch has started for this request. Any other one of the log ends. */

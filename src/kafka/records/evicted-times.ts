@@ -19,7 +19,7 @@ export interface EvictedTimesParts {
   readonly slices: (from: number, to: number) => AsyncIterable<RecordBatch>;
 }
 
-interface Stretch {
+interface TimedRange {
   readonly from: number;
   readonly to: number;
   readonly latestMs: number;
@@ -29,7 +29,7 @@ function latestOf({ stored }: StoredRef): number {
   return stored.latestMs ?? -Infinity;
 }
 
-async function stretchesOf(parts: EvictedTimesParts, ref: StoredRef): Promise<Stretch[]> {
+async function stretchesOf(parts: EvictedTimesParts, ref: StoredRef): Promise<TimedRange[]> {
   const { baseOffset, endOffset } = ref;
   const marks = (await parts.marksAt(baseOffset)) ?? [
     { offset: baseOffset, latestMs: latestOf(ref) },

@@ -136,7 +136,7 @@ export function fetchApi(parts: RecordParts): Api {
 }
 
 /** A partition of a request. */
-interface Place {
+interface FetchPartition {
   readonly topic: Pick<Request["topics"][number], "name" | "id">;
   readonly index: number;
   readonly offset: number;
@@ -158,8 +158,10 @@ class FetchCall {
   readonly #coldReads: ColdReads;
   readonly #request: Request;
   readonly #call: KafkaCall;
-  readonly #topics: readonly (Place["topic"] & { readonly places: readonly Place[] })[];
-  readonly #places: readonly Place[];
+  readonly #topics: readonly (FetchPartition["topic"] & {
+    readonly places: readonly FetchPartition[];
+  })[];
+  readonly #places: readonly FetchPartition[];
   #countedBytes = 0;
 
   constructor(parts: RecordParts, shared: Shared, asked: Request, call: KafkaCall) {
@@ -171,7 +173,7 @@ class FetchCall {
     this.#call = call;
     this.#topics = asked.topics.map(({ partitions, ...named }) => ({
       ...named,
-      places: partitions.map(({ index, offset, bytesMax }): Place => {
+      places: partitions.map(({ index, offset, bytesMax }): FetchPartition => {
         const state = { found: undefined, errorCode: 0, countedTo: offset, records: nothing };
         return { topic: named, index, offset, bytesMax: Math.max(0, bytesMax), ...state };
       }),
@@ -220,7 +222,7 @@ class FetchCall {
     return this.#places.every(({ found }) => found !== undefined);
   }
 
-  #nameOf({ topic: { name, id } }: Place): string {
+  #nameOf({ topic: { name, id } }: FetchPartition): string {
     if (this.#call.version < versionWithIds) return name;
     const found = this.#parts.services.topics.nameOf(id);
     if (found === undefined) throw new KafkaError("unknownTopicId");
@@ -231,7 +233,7 @@ class FetchCall {
   #startColdReads(): void {
     const { logs } = this.#parts.services.replica;
     const { signal } = this.#call;
-    const unread: [NonNullable<Place["cold"]>, ColdRequest][] = [];
+    const unread: [NonNullable<FetchPartition["cold"]>, ColdRequest][] = [];
     let bytesLeft = Math.max(1, Math.min(this.#request.bytesMax, answerBytesMax));
     for (const place of this.#places) {
       const { found, offset } = place;
@@ -299,7 +301,7 @@ class FetchCall {
   }
 
   /** Counts a partition's new bytes, up to what is needed. @returns False if it has an error. */
-  async #count(place: Place, bytesMin: number): Promise<boolean> {
+  async #count(place: FetchPartition, bytesMin: number): Promise<boolean> {
     const { found } = place;
     if (found === undefined || this.#countedBytes >= bytesMin) return true;
     try {
@@ -345,7 +347,7 @@ class FetchCall {
   }
 
   /** @returns True if records were left behind for lack of room. */
-  async #read(place: Place, encoder: BatchEncoder): Promise<boolean> {
+  async #read(place: FetchPartition, encoder: BatchEncoder): Promise<boolean> {
     const { found, offset } = place;
     const { signal } = this.#call;
     if (found === undefined || signal.aborted) return false;
@@ -402,16 +404,16 @@ async function beforeCold(): Promise<void> {
   return Promise.reject(justEvicted);
 }
 
-function fail(place: Place, error: unknown): void {
+function fail(place: FetchPartition, error: unknown): void {
   place.found = undefined;
   place.errorCode = failureOf(error, "partition").errorCode;
 }
 
-function endOf({ found }: Place): number {
+function endOf({ found }: FetchPartition): number {
   return found === undefined ? -Infinity : found.service.bounds().endOffset;
 }
 
-function resultOf({ index, errorCode, found, records }: Place): Result {
+function resultOf({ index, errorCode, found, records }: FetchPartition): Result {
   const { startOffset, endOffset } = found?.service.bounds() ?? { startOffset: -1, endOffset: -1 };
   return { index, errorCode, endOffset, stableOffset: endOffset, startOffset, records };
 }

@@ -30,7 +30,7 @@ const faultCodes = {
 const versionWithStorageError = 4;
 
 /** The error for a batch that wasn't appended, and that this node may take later. */
-export function notNow(reason: string): KafkaError {
+export function retriableError(reason: string): KafkaError {
   return new KafkaError("notEnoughReplicas", `${reason} The batch wasn't appended. Retry.`);
 }
 

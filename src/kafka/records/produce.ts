@@ -32,12 +32,12 @@ import {
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
 import { BatchChains } from "./batch-chains.js";
-import type { Fate, Link } from "./batch-chains.js";
+import type { BatchOutcome, Link } from "./batch-chains.js";
 import { decodeRecords, readBatchHeader, refusedTransaction } from "./batch-decoder.js";
 import { codecs } from "./codecs/decompress.js";
 import { logOf, onLeader, traced } from "./partitions.js";
 import type { Partition, RecordParts } from "./partitions.js";
-import { batchFailure, notNow } from "./produce-codes.js";
+import { batchFailure, retriableError } from "./produce-codes.js";
 import { isForeignId } from "./producer-id.js";
 import { TopicRules } from "./topic-rules.js";
 
@@ -182,7 +182,7 @@ class ProduceCall {
     this.#checkRequest();
     this.#checkLeader();
     // A small request can hold thousands of batches that each decompress to the limit.
-    if (this.#isOver) throw notNow("The request timed out.");
+    if (this.#isOver) throw retriableError("The request timed out.");
     const log = logOf(this.#parts, this.#call, "write", partition);
     // Clients of release 0.1.0 read the default log, and would misread these records.
     if (log === 0) throw new KafkaError("invalidTopic");
@@ -279,16 +279,16 @@ class ProduceCall {
   }
 }
 
-function hasFailed(fate: Fate | undefined): boolean {
+function hasFailed(fate: BatchOutcome | undefined): boolean {
   return (fate?.errorCode ?? codes.none) !== codes.none;
 }
 
 function earlierFailed(): KafkaError {
-  return notNow("The producer's previous batch has failed.");
+  return retriableError("The producer's previous batch has failed.");
 }
 
 /** Corrects the outcome of a batch if the one before it has failed (batch-chains.ts). */
-async function following(before: Fate | undefined, outcome: Outcome): Promise<Outcome> {
+async function following(before: BatchOutcome | undefined, outcome: Outcome): Promise<Outcome> {
   if (before === undefined || (await before.isWritten)) return outcome;
   const instead = (error: KafkaError): Outcome => ({
     ...nowhere,

@@ -37,7 +37,7 @@ export interface TimedOffset {
 }
 
 /** The records from `from` to just before `to`. */
-interface Stretch {
+interface TimedRange {
   readonly from: number;
   to: number;
   bytes: number;
@@ -64,7 +64,7 @@ export class TimeIndex {
   /** Each connection waits for at most one search. */
   readonly #searches = new Semaphore({ placesMax: 1, waitingMax: Infinity });
   /** By the base offset of their segment. They have no gaps, and may reach beyond its end. */
-  readonly #stretches = new Map<number, Stretch[]>();
+  readonly #stretches = new Map<number, TimedRange[]>();
   /** The log's generation before the first of these stretches was read. */
   #generation = 0;
 
@@ -172,7 +172,7 @@ export class TimeIndex {
   }
 
   /** Finds the highest time among the records of a stretch that aren't trimmed. */
-  async #refresh(stretch: Stretch): Promise<void> {
+  async #refresh(stretch: TimedRange): Promise<void> {
     let latest = nothing;
     for await (const slice of this.#slices(stretch.from, stretch.to)) {
       latest = latestWith(latest, slice);
@@ -180,7 +180,7 @@ export class TimeIndex {
     stretch.latest = latest;
   }
 
-  #stretchesOf({ baseOffset }: SegmentTime): Stretch[] {
+  #stretchesOf({ baseOffset }: SegmentTime): TimedRange[] {
     const stretches = this.#stretches.get(baseOffset) ?? [];
     this.#stretches.set(baseOffset, stretches);
     return stretches;

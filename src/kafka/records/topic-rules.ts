@@ -13,7 +13,7 @@ import { KafkaError } from "../wire/codes.js";
 import type { TimeRange } from "./batch-decoder.js";
 import { tooLarge } from "./bytes.js";
 import type { RecordParts } from "./partitions.js";
-import { notNow } from "./produce-codes.js";
+import { retriableError } from "./produce-codes.js";
 
 export class TopicRules {
   /** False if records get the time of their append. */
@@ -50,10 +50,12 @@ export class TopicRules {
     if (this.#copies === undefined) return;
     const { brokers, services } = this.#parts;
     if (brokers.view().inSync.length < this.#copies) {
-      throw notNow("Fewer nodes are in sync than the topic's min.insync.replicas requires.");
+      throw retriableError(
+        "Fewer nodes are in sync than the topic's min.insync.replicas requires.",
+      );
     }
     if (services.replica.copies.isFull)
-      throw notNow("Too many appends are waiting for replication.");
+      throw retriableError("Too many appends are waiting for replication.");
   }
 
   /** Waits until enough members have a committed batch. @throws KafkaError */

@@ -14,7 +14,7 @@ import { resultHeader } from "../../common/api/job-results.js";
 import { writeRecord } from "../../common/record.js";
 import type { CleaningTable } from "../cleaning-table.js";
 import type { LogTable } from "../log-table.js";
-import type { Ending, Queue, QueueTable } from "./queue-table.js";
+import type { AttemptEnd, Queue, QueueTable } from "./queue-table.js";
 
 /**
  * Replaces the error text in an event that lacks the job's key. Erasures find events by key, so
@@ -77,7 +77,7 @@ export class Events {
   /**
    * The attempts that the current entry ends, grouped into runs with the same queue and event log.
    */
-  #runs: { readonly queue: Queue; readonly name: string; readonly endings: Ending[] }[] = [];
+  #runs: { readonly queue: Queue; readonly name: string; readonly endings: AttemptEnd[] }[] = [];
   #tombstones: Emitted[] = [];
 
   constructor(table: Logs & Pick<LogTable, "bind">, cleaning: Pick<CleaningTable, "isErasing">) {
@@ -89,7 +89,7 @@ export class Events {
     return this.#runs.length + this.#tombstones.length === 0;
   }
 
-  ended(queue: Queue, ending: Ending): void {
+  ended(queue: Queue, ending: AttemptEnd): void {
     const { events } = queue.settings;
     const run = this.#runs.at(-1);
     if (run?.queue === queue && run.name === events) run.endings.push(ending);
@@ -131,7 +131,7 @@ export class Events {
   }
 
   /** Builds an event. Returns undefined if the job is being erased, along with its past events. */
-  #recordOf(queue: Queue, ending: Ending, nowMs: number): EventRecord | undefined {
+  #recordOf(queue: Queue, ending: AttemptEnd, nowMs: number): EventRecord | undefined {
     const { offset, attempt, facts, failed, result } = ending;
     const { key, startedAtMs, worker } = facts;
     const erasing =

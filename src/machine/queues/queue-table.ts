@@ -49,7 +49,7 @@ export interface WithFacts {
 }
 
 /** The end of an attempt that has taken effect. */
-export interface Ending {
+export interface AttemptEnd {
   readonly offset: number;
   readonly attempt: number;
   readonly facts: AttemptFacts;
@@ -215,7 +215,7 @@ export class QueueTable {
   parkedCount = 0;
   pageCount = 0;
   /** Called when an attempt ends, if the entry has `AttemptFacts` for it. */
-  onEnd: ((queue: Queue, ending: Ending) => void) | undefined;
+  onEnd: ((queue: Queue, ending: AttemptEnd) => void) | undefined;
   readonly #queues = new Map<number, Queue>();
   /** The queues, by log and then by name. */
   readonly #named = new Map<number, Map<string, Queue>>();
@@ -467,7 +467,7 @@ export class QueueTable {
     return this.#set(queue, offset, job);
   }
 
-  #done(queue: Queue, offset: number, facts?: AttemptFacts, result?: Ending["result"]): true {
+  #done(queue: Queue, offset: number, facts?: AttemptFacts, result?: AttemptEnd["result"]): true {
     if (facts) {
       const attempt = (queue.jobs.parked(offset)?.attempts ?? 0) + 1;
       this.onEnd?.(queue, { offset, attempt, facts, result });
@@ -498,7 +498,7 @@ export class QueueTable {
   }
 
   /** Finishes a job. Call this only if `faultOf` has returned undefined. */
-  step({ queue: number, offset, facts }: JobStep, result?: Ending["result"]): void {
+  step({ queue: number, offset, facts }: JobStep, result?: AttemptEnd["result"]): void {
     const queue = this.#queues.get(number);
     if (queue !== undefined) this.#done(queue, offset, facts, result);
   }

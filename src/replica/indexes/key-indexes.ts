@@ -18,7 +18,7 @@ import { KeyIndex } from "../../storage/keys/key-index.js";
 import { OpenRuns } from "../../storage/keys/key-run.js";
 import type { KeyWidth } from "../../storage/keys/key-width.js";
 import type { Background, Task } from "../background.js";
-import { LaterKeys } from "./later-keys.js";
+import { FallbackKeyIndexes } from "./later-keys.js";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;
@@ -78,7 +78,7 @@ interface Opened {
 }
 
 export class KeyIndexes {
-  readonly later: LaterKeys;
+  readonly later: FallbackKeyIndexes;
   readonly #parts: KeyIndexesParts;
   /**
    * Tracks failures: by log number for an index that is catching up, and by name for other work.
@@ -122,7 +122,7 @@ export class KeyIndexes {
       onFailure: ({ message }) => parts.logger.warn({ error: message }, "key-index-fault"),
     });
     const { disk, logs } = parts;
-    this.later = new LaterKeys({
+    this.later = new FallbackKeyIndexes({
       disk,
       segmentsOf: (log) => (logs.has(log) ? logs.stateOf(log).segments : []),
       open: async (...asked) => this.#openIn(...asked),

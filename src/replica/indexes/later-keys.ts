@@ -12,29 +12,29 @@ import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
 
-export interface LaterKeysParts {
+export interface FallbackKeyIndexesParts {
   readonly disk: Disk;
   readonly segmentsOf: (log: number) => readonly SegmentRef[];
   /** Opens an index of a log as if the log started at `from()`. */
   readonly open: (log: number, directory: string, from: () => number) => Promise<KeyIndex>;
 }
 
-interface StandIn {
+interface FallbackIndex {
   readonly index: KeyIndex;
   readonly start: { offset: number };
 }
 
 const directory = "keys-later";
 
-export class LaterKeys {
-  readonly #parts: LaterKeysParts;
-  readonly #standIns = new Map<number, StandIn>();
+export class FallbackKeyIndexes {
+  readonly #parts: FallbackKeyIndexesParts;
+  readonly #standIns = new Map<number, FallbackIndex>();
   /** The tail of the promise chain that serializes opening and deleting. It never rejects. */
   #changing: Promise<unknown> = Promise.resolve();
   #mayHaveFiles = true;
   #isClosed = false;
 
-  constructor(parts: LaterKeysParts) {
+  constructor(parts: FallbackKeyIndexesParts) {
     this.#parts = parts;
   }
 
@@ -64,7 +64,7 @@ export class LaterKeys {
     return index;
   }
 
-  async #open(log: number, offset: number): Promise<StandIn> {
+  async #open(log: number, offset: number): Promise<FallbackIndex> {
     const known = this.#standIns.get(log);
     if (this.#isClosed) throw new ProglogError("unavailable", "The node is stopping.");
     if (known !== undefined) return known;

@@ -12,15 +12,15 @@ import type { Entry } from "../../raft/index.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { frameKinds, readHeader } from "../../storage/frame.js";
 
-export interface RewriteRoomParts {
+export interface RewriteSpaceParts {
   readonly logs: Pick<CommitLogs, "removal" | "onRewritten">;
   readonly segmentBytes: () => number;
   /** undefined if it isn't known yet. */
   readonly freeBytes: () => number | undefined;
 }
 
-export class RewriteRoom {
-  readonly #parts: RewriteRoomParts;
+export class RewriteSpace {
+  readonly #parts: RewriteSpaceParts;
   /** The entries whose old files wait for a checkpoint, and the sizes of their new segments. */
   #ahead: { readonly index: number; readonly bytes: number }[] = [];
   /** The size of the new segments of the entry that is being applied. */
@@ -28,7 +28,7 @@ export class RewriteRoom {
   /** Caches each entry's size, because `admits` is called repeatedly while the entry waits. */
   readonly #bytesOf = new WeakMap<Entry, number>();
 
-  constructor(parts: RewriteRoomParts) {
+  constructor(parts: RewriteSpaceParts) {
     this.#parts = parts;
     parts.logs.onRewritten(({ bytes, isEvicted }) => (this.#newBytes += isEvicted ? 0 : bytes));
   }

@@ -36,7 +36,7 @@ export interface FetchedSnapshot {
   install(): Promise<StateMachine>;
 }
 
-export interface SnapshotInstallingParts {
+export interface SnapshotInstallerParts {
   readonly raftLog: Pick<RaftLogStore, "append">;
   readonly applier: Applier;
   readonly checkpointer: Checkpointer;
@@ -51,10 +51,10 @@ export interface SnapshotInstallingParts {
   readonly onFailed: (error: Error) => void;
 }
 
-export class SnapshotInstalling {
+export class SnapshotInstaller {
   /** True during an install, while the logs may already be replaced but the tables aren't yet. */
   areTablesBehind = false;
-  readonly #parts: SnapshotInstallingParts;
+  readonly #parts: SnapshotInstallerParts;
   #snapshots: SnapshotPort | undefined;
   #fetched: FetchedSnapshot | undefined;
   /**
@@ -69,7 +69,7 @@ export class SnapshotInstalling {
   #installing: Promise<void> | undefined;
   #isRefused = false;
 
-  constructor(parts: SnapshotInstallingParts) {
+  constructor(parts: SnapshotInstallerParts) {
     this.#parts = parts;
   }
 

@@ -34,7 +34,7 @@ import { IncomingSegments, incomingDirectory, isSame } from "./incoming-segments
 import type { FetchedSnapshot, SnapshotPort } from "./snapshot-installing.js";
 import type { SnapshotSource } from "./snapshot-parts.js";
 
-export interface SnapshotReceivingParts {
+export interface SnapshotReceiverParts {
   readonly disk: Disk;
   readonly logs: CommitLogs;
   readonly checkpoints: CheckpointStore;
@@ -62,7 +62,7 @@ const shortageMs = 10_000;
 const measuredBytesMax = 256 * 1024;
 
 /** Thrown if a snapshot needs more disk space than this node has free. */
-export class Shortage extends Error {
+export class DiskSpaceError extends Error {
   readonly neededBytes: number;
   readonly freeBytes: number;
 
@@ -73,20 +73,20 @@ export class Shortage extends Error {
   }
 }
 
-export class SnapshotReceiving implements SnapshotPort {
-  readonly #parts: SnapshotReceivingParts;
+export class SnapshotReceiver implements SnapshotPort {
+  readonly #parts: SnapshotReceiverParts;
   /**
    * Local segments that differ from those that a checkpoint names. This node doesn't claim to have
    * them.
    */
   readonly #doubted = new Set<string>();
   /** Set while the last snapshot that was offered doesn't fit. */
-  shortage: Shortage | undefined;
+  shortage: DiskSpaceError | undefined;
   #askAgainMs = 0;
   /** The disk space needed for the checkpoint of the last snapshot that was offered. */
   #checkpointBytes = 0;
 
-  constructor(parts: SnapshotReceivingParts) {
+  constructor(parts: SnapshotReceiverParts) {
     this.#parts = parts;
   }
 
@@ -107,9 +107,10 @@ export class SnapshotReceiving implements SnapshotPort {
       try {
         return await this.#fetchFrom(peer, indexMin, incoming);
       } catch (error) {
-        if (error instanceof Shortage) await disk.removeTree(incomingDirectory);
+        if (error instanceof DiskSpaceError) await disk.removeTree(incomingDirectory);
         // An error of this node's own disk would occur with every member.
-        if (error instanceof DiskError || error instanceof Shortage || signal.aborted) throw error;
+        if (error instanceof DiskError || error instanceof DiskSpaceError || signal.aborted)
+          throw error;
         const fields = { from: peer.name, error: (error as Error).message };
         logger.warn(fields, "snapshot-fetch-failed");
       }
@@ -201,7 +202,8 @@ export class SnapshotReceiving implements SnapshotPort {
     const { disk, clock, reserveBytes } = this.#parts;
     const neededBytes = snapshot.neededBytes + (reserveBytes?.() ?? 0);
     const freeBytes = snapshot.receivedBytes + (await disk.freeBytes());
-    this.shortage = neededBytes > freeBytes ? new Shortage({ neededBytes, freeBytes }) : undefined;
+    this.shortage =
+      neededBytes > freeBytes ? new DiskSpaceError({ neededBytes, freeBytes }) : undefined;
     this.#askAgainMs = clock.now() + shortageMs;
     if (this.shortage !== undefined) throw this.shortage;
   }
@@ -285,7 +287,7 @@ export class SnapshotReceiving implements SnapshotPort {
         return;
       } catch (error) {
         if (!(error instanceof DiskError) || error.fault !== "full") throw error;
-        this.shortage = new Shortage({ neededBytes: this.#checkpointBytes, freeBytes: 0 });
+        this.shortage = new DiskSpaceError({ neededBytes: this.#checkpointBytes, freeBytes: 0 });
         await sleep(clock, fullRetryMs, signal);
       }
     }

@@ -25,7 +25,7 @@ const chunkBytes = 256 * 1024;
 /** How much lost time a busy node may make up for if its timers fire late. */
 const creditMsMax = 50;
 
-export interface SnapshotSendingParts {
+export interface SnapshotSenderParts {
   /** The parts, as fast as they can be read. @throws ProglogError */
   readonly read: (request: SnapshotRequest) => AsyncIterable<SnapshotPart>;
   readonly clock: Clock;
@@ -38,11 +38,11 @@ export interface SnapshotSendingParts {
 }
 
 /** Sends a node's snapshots, with one rate limit for all receivers. */
-export class SnapshotSending {
-  readonly #parts: SnapshotSendingParts;
+export class SnapshotSender {
+  readonly #parts: SnapshotSenderParts;
   readonly #rateLimit: RateLimit;
 
-  constructor(parts: SnapshotSendingParts) {
+  constructor(parts: SnapshotSenderParts) {
     this.#parts = parts;
     this.#rateLimit = new RateLimit({ ...parts, creditMsMax });
   }

@@ -11,7 +11,7 @@ const windowMs = 10_000;
 /** The disk is slow if writes are late for more than this share of the time. */
 const lateShareMax = 0.5;
 
-export class DiskPace {
+export class SlowDiskDetector {
   readonly #clock: Pick<Clock, "now">;
   readonly #tickMs: number;
   #lateShare = 0;

@@ -6,19 +6,19 @@
 import type { RaftLogStore } from "../../storage/raft-log/raft-log.js";
 import type { DiskWatch } from "./disk-watch.js";
 
-export interface DiskTestParts {
+export interface DiskProbeParts {
   readonly raftLog: Pick<RaftLogStore, "readAnything">;
   readonly diskWatch: Pick<DiskWatch, "refresh">;
   /** The pause between two tests. */
   readonly pauseTicks: number;
 }
 
-export class DiskTest {
-  readonly #parts: DiskTestParts;
+export class DiskProbe {
+  readonly #parts: DiskProbeParts;
   /** Infinity while a test is under way. */
   #ticksLeft = 0;
 
-  constructor(parts: DiskTestParts) {
+  constructor(parts: DiskProbeParts) {
     this.#parts = parts;
   }
 

@@ -22,31 +22,31 @@ const failures: ReadonlySet<RoleCause> = new Set<RoleCause>([
   "commits-slow",
 ]);
 
-export interface LeadFailure {
+export interface LeaderFailure {
   readonly cause: RoleCause;
   /** For how much longer the member is passed over. */
   readonly leftMs: number;
 }
 
-interface Noted {
+interface RecordedFailure {
   readonly cause: RoleCause;
   readonly waitMs: number;
   readonly untilMs: number;
 }
 
-export interface LeadWatchParts {
+export interface LeaderHealthParts {
   readonly raft: Pick<Raft, "leaderId" | "term" | "commitWaitTicks" | "slowLeaderCount">;
   readonly clock: Pick<Clock, "now">;
   readonly options: { readonly tickMs: number };
 }
 
-export class LeadWatch {
-  readonly #parts: LeadWatchParts;
-  readonly #noted = new Map<NodeId, Noted>();
+export class LeaderHealth {
+  readonly #parts: LeaderHealthParts;
+  readonly #noted = new Map<NodeId, RecordedFailure>();
   /** The last known leader, until its failure is noted. */
   #last: { readonly id: NodeId; readonly term: number } | undefined;
 
-  constructor(parts: LeadWatchParts) {
+  constructor(parts: LeaderHealthParts) {
     this.#parts = parts;
   }
 
@@ -57,7 +57,7 @@ export class LeadWatch {
   }
 
   /** Returns the member's failure as leader, or undefined if it isn't being avoided now. */
-  failureOf(id: NodeId): LeadFailure | undefined {
+  failureOf(id: NodeId): LeaderFailure | undefined {
     const noted = this.#noted.get(id);
     const leftMs = (noted?.untilMs ?? -Infinity) - this.#parts.clock.now();
     return noted !== undefined && leftMs > 0 ? { cause: noted.cause, leftMs } : undefined;

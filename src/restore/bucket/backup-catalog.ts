@@ -18,9 +18,9 @@ import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
 import { ForkSearch, isForeignBase, isInFork } from "./histories.js";
 import type { Fork, Writers } from "./histories.js";
 import { journalOf } from "./journal-reading.js";
-import { pastOf } from "./lineage.js";
-import type { Past } from "./lineage.js";
-import { workAhead } from "./work-ahead.js";
+import { historyPrefixOf } from "./lineage.js";
+import type { HistoryPrefix } from "./lineage.js";
+import { prefetch } from "./work-ahead.js";
 
 /** The backup can't give the state at the wanted time. The message says which time it can give. */
 export class UnreachableTime extends Error {
@@ -53,7 +53,7 @@ export interface Catalog {
   /** Oldest first. */
   readonly forks: readonly Fork[];
   /** What the newest of several bases knows. No restore leaves its history (ADR-0088). */
-  readonly newest?: Past | undefined;
+  readonly newest?: HistoryPrefix | undefined;
   /** Older bases of another history. They aren't in the other lists. */
   readonly foreign: readonly Base[];
 }
@@ -111,7 +111,7 @@ export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<
   const bases: (Base & BaseEnd & { readonly damage?: DamageError })[] = [];
   const read = async (end: (typeof ends)[number]) =>
     ({ end, contents: await calls.contentsOf(end).catch(asDamage) }) as const;
-  for await (const { end, contents } of workAhead(ends, read)) {
+  for await (const { end, contents } of prefetch(ends, read)) {
     // A living cluster has deleted it since the listing.
     if (contents instanceof MissingObject) continue;
     const id = { index: end.index, term: end.term, end, writers: search.writers };
@@ -147,7 +147,7 @@ async function judgeBases(
   const state = await newestStateOf(calls, clear);
   const [foreign, unused]: [Base[], Base[]] = [[], []];
   if (state === undefined) return { foreign, unused };
-  const [newest, recorded] = [pastOf(state), state.bucket?.bases ?? []];
+  const [newest, recorded] = [historyPrefixOf(state), state.bucket?.bases ?? []];
   for (const base of bases.filter(({ index }) => index < newest.index)) {
     if (recorded.some(({ index, term }) => index === base.index && term === base.term)) continue;
     const read = await readBase(calls, base).catch(asDamage);

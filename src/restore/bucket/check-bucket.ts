@@ -29,13 +29,13 @@ import { catalogOf, openBase } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { asDamage, checkedBytesMax, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { forkAt, forkText, rivalOf, rivalText } from "./histories.js";
+import { foreignMarkerOf, foreignMarkerText, forkAt, forkText } from "./histories.js";
 import { entriesIn, stampOf } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
-import { disowns, Lineage } from "./lineage.js";
-import type { Past } from "./lineage.js";
+import { hasForeignEntries, Lineage } from "./lineage.js";
+import type { HistoryPrefix } from "./lineage.js";
 import { downloadSegment, isStored } from "./segment-objects.js";
-import { workAhead } from "./work-ahead.js";
+import { prefetch } from "./work-ahead.js";
 
 /** The fault of a cluster that has neither a base nor a journal. */
 export const noBackup = "there is no backup, so the check can't tell whether segments are missing";
@@ -105,7 +105,7 @@ class Checker {
   #bases: readonly Base[] = [];
   /** From the newest base that can be read. */
   #lineage: Lineage | undefined;
-  #newest: Past | undefined;
+  #newest: HistoryPrefix | undefined;
   #lastMs = 0;
 
   constructor(calls: BucketCalls, clusterId: string) {
@@ -123,7 +123,7 @@ class Checker {
     for (const base of this.#bases) await this.#report(base, this.#noteBase(base));
     const segments = new Inventory();
     let [objectCount, bytes] = [0, 0];
-    for await (const { object, result } of workAhead(this.#objects(), this.#read)) {
+    for await (const { object, result } of prefetch(this.#objects(), this.#read)) {
       if (result instanceof MissingObject) continue;
       if (result instanceof DamageError) this.#faults.set(object.key, result.what);
       else result?.();
@@ -137,8 +137,8 @@ class Checker {
       if (need !== undefined) await this.#report(need.base, this.#lookAgain(need));
     }
     const gapCount = await this.#checkChain();
-    const rival = this.#lineage && (await rivalOf(this.#calls, this.#lineage));
-    if (rival !== undefined) this.#faults.set(rival.key, rivalText(rival));
+    const rival = this.#lineage && (await foreignMarkerOf(this.#calls, this.#lineage));
+    if (rival !== undefined) this.#faults.set(rival.key, foreignMarkerText(rival));
     const lastIndex = this.#lineage?.index ?? 0;
     if (lastIndex < toEntry) {
       const what = `the backup reaches entry ${lastIndex}, not ${toEntry}`;
@@ -193,7 +193,7 @@ class Checker {
   async #readJournal(object: JournalObject): Promise<() => void> {
     const entries = await entriesIn(this.#calls, object);
     return () => {
-      if (this.#newest && disowns(this.#newest, object, entries)) {
+      if (this.#newest && hasForeignEntries(this.#newest, object, entries)) {
         this.#faults.set(object.key, disowned);
         return;
       }

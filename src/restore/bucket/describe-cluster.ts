@@ -90,7 +90,7 @@ export async function describeCluster(
     newestMs: newestMs > 0 ? newestMs : undefined,
     fromClusterId,
     hasOriginal: fromClusterId !== undefined && (await clustersIn(calls)).includes(fromClusterId),
-    sharesWith: whole.length === 0 ? await sharersOf(calls, clusterId) : [],
+    sharesWith: whole.length === 0 ? await clustersSharingSegment(calls, clusterId) : [],
     needs: missingCount > 0 || state === undefined ? sources : [],
     missingCount,
     forks,
@@ -110,7 +110,10 @@ async function markerIn(
 }
 
 /** The other clusters that have this one's newest segment. Copies keep their names. */
-export async function sharersOf(calls: BucketCalls, clusterId: string): Promise<string[]> {
+export async function clustersSharingSegment(
+  calls: BucketCalls,
+  clusterId: string,
+): Promise<string[]> {
   let last: string | undefined;
   for await (const { name } of calls.objectsOf(clusterId, "segments/")) last = name;
   const sharers: string[] = [];

@@ -18,7 +18,7 @@ import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
 import { entriesIn, journalFromEntry } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
 import { Lineage } from "./lineage.js";
-import type { Past } from "./lineage.js";
+import type { HistoryPrefix } from "./lineage.js";
 
 /** Entries of which the journal has two versions. No restore applies any of them. */
 export interface Fork {
@@ -96,15 +96,18 @@ async function lacksWriter(
 }
 
 /** A marker of another history. A forked leader uploads nothing else, and may be the original. */
-export type Rival = ClusterObject & BaseId;
+export type ForeignMarker = ClusterObject & BaseId;
 
-export function rivalText({ index }: Rival): string {
+export function foreignMarkerText({ index }: ForeignMarker): string {
   return `a copy of a node has run, and the other history has reached entry ${index}`;
 }
 
 /** The furthest marker that can't be of this past, or of a leader that went on from it. */
-export async function rivalOf(calls: BucketCalls, past: Past): Promise<Rival | undefined> {
-  const markers: Rival[] = [];
+export async function foreignMarkerOf(
+  calls: BucketCalls,
+  past: HistoryPrefix,
+): Promise<ForeignMarker | undefined> {
+  const markers: ForeignMarker[] = [];
   for await (const object of calls.objectsOf(past.clusterId, "markers/")) {
     const entry = entryOfMarker(object.name);
     if (entry !== undefined) markers.push({ ...object, ...entry });

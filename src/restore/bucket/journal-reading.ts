@@ -13,7 +13,7 @@ import { readHeader } from "../../storage/frame.js";
 import { refuseNewerFrames } from "../../storage/newer-format.js";
 import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { workAhead } from "./work-ahead.js";
+import { prefetch } from "./work-ahead.js";
 
 export type JournalObject = ClusterObject & JournalRange;
 
@@ -88,7 +88,7 @@ export async function* journalFromEntry(
   }
   const read = async (object: JournalObject) =>
     [object, isNeeded(object) ? await entriesIn(calls, object).catch(asDamage) : []] as const;
-  for await (const [object, entries] of workAhead(wanted(), read)) {
+  for await (const [object, entries] of prefetch(wanted(), read)) {
     const { first, last } = object;
     if (last < next) continue;
     if (first > next) {

@@ -13,17 +13,21 @@ import { bucketChangesIn } from "../replay.js";
 import type { JournalObject } from "./journal-reading.js";
 
 /** A history, as far as one of its entries. */
-export interface Past extends History {
+export interface HistoryPrefix extends History {
   readonly index: number;
   readonly term: number;
 }
 
-export function pastOf(state: Checkpoint): Past {
+export function historyPrefixOf(state: Checkpoint): HistoryPrefix {
   return { ...historyOf(state), index: state.appliedIndex, term: state.appliedTerm };
 }
 
 /** True if an object has entries that this past lacks. That needs no second version of them. */
-export function disowns(past: Past, { name }: JournalObject, entries: readonly Entry[]): boolean {
+export function hasForeignEntries(
+  past: HistoryPrefix,
+  { name }: JournalObject,
+  entries: readonly Entry[],
+): boolean {
   const mark = markOf(name);
   // An unknown writer may be a later one, which has uploaded what its predecessor had left.
   const isKnown = past.writers.some(({ id }) => id === mark?.writer);
@@ -34,7 +38,7 @@ export function disowns(past: Past, { name }: JournalObject, entries: readonly E
   return noted.index >= (past.writers[0]?.index ?? Infinity);
 }
 
-export class Lineage implements Past {
+export class Lineage implements HistoryPrefix {
   readonly clusterId: string;
   /** The last entry so far, and the key of the object that has it. */
   index: number;

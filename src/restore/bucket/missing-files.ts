@@ -11,7 +11,7 @@ import { withSegments } from "../../storage/bucket/bucket-state.js";
 import { bytesIn, generationOf, logDirectory } from "../../storage/commit-log/segment.js";
 import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { SurvivorFrames } from "../../storage/commit-log/survivors.js";
+import { CompactedFrames } from "../../storage/commit-log/survivors.js";
 import { DamageError } from "../../storage/damage.js";
 import { DiskError, removeIfThere, syncFile, writeAll } from "../../storage/disk/disk.js";
 import type { Disk } from "../../storage/disk/disk.js";
@@ -21,7 +21,7 @@ import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls } from "./bucket-calls.js";
 import { downloadSegment, isStored } from "./segment-objects.js";
 import type { Owners } from "./segment-objects.js";
-import { workAhead } from "./work-ahead.js";
+import { prefetch } from "./work-ahead.js";
 
 /** A segment of which the bucket has no good object. */
 export interface LostSegment {
@@ -87,7 +87,7 @@ export async function downloadMissing(
   };
   const [left, all]: [LostSegment[], number] = [[], bytesIn(missing)];
   let bytes = 0;
-  for await (const found of workAhead(missing, download)) {
+  for await (const found of prefetch(missing, download)) {
     if ("plain" in found) await writeSegment(disk, found.ref, [found.plain]);
     else left.push(found);
     bytes += found.ref.bytes;
@@ -97,7 +97,7 @@ export async function downloadMissing(
 }
 
 /** Makes holes of lost segments. @returns The state after that. */
-export async function givenUp(
+export async function replaceWithHoles(
   parts: ReplayParts,
   state: Checkpoint,
   lost: readonly LostSegment[],
@@ -130,9 +130,9 @@ export async function givenUp(
   }
 }
 
-function holeFor({ ref, firstMs }: LostSegment, generation: number): SurvivorFrames {
+function holeFor({ ref, firstMs }: LostSegment, generation: number): CompactedFrames {
   const { log, baseOffset, endOffset } = ref;
-  const frames = new SurvivorFrames(segmentId(log, baseOffset, generation), () => true);
+  const frames = new CompactedFrames(segmentId(log, baseOffset, generation), () => true);
   frames.add(holeOf(baseOffset, endOffset - baseOffset, firstMs));
   frames.finish();
   return frames;

@@ -15,7 +15,7 @@ import { journalFromEntry, stampOf } from "./journal-reading.js";
 import type { Hole, JournalPiece } from "./journal-reading.js";
 import { LaterErasures } from "./later-erasures.js";
 import type { RepeatedErasures } from "./later-erasures.js";
-import { disowns } from "./lineage.js";
+import { hasForeignEntries } from "./lineage.js";
 import type { Lineage } from "./lineage.js";
 
 /** Stamps may fall by this much when another member starts to lead. */
@@ -24,7 +24,7 @@ const clocksApartMsMax = 5000;
 /** `copies` counts objects, and the others count bytes. */
 export type RestoreStep = "base" | "journal" | "erasures" | "downloads" | "copies";
 
-export interface RestoreGoal {
+export interface RestoreTarget {
   /** The restore stops before the first entry that is stamped later. */
   readonly untilMs?: number | undefined;
   /** The restore stops before the entry with this index at the latest. */
@@ -32,7 +32,7 @@ export interface RestoreGoal {
   readonly onProgress?: ((step: RestoreStep, done: number, all?: number) => void) | undefined;
 }
 
-export interface JournalSource extends RestoreGoal {
+export interface JournalSource extends RestoreTarget {
   readonly calls: BucketCalls;
   readonly clusterId: string;
   readonly catalog: Catalog;
@@ -123,7 +123,7 @@ function forkIn(
   lineage: Lineage,
   { newest }: Catalog,
 ): Fork | undefined {
-  const isDisowned = newest !== undefined && disowns(newest, object, all);
+  const isDisowned = newest !== undefined && hasForeignEntries(newest, object, all);
   return isDisowned || !lineage.follow(object, all) ? forkAt(lineage, object) : undefined;
 }
 

@@ -18,20 +18,20 @@ import { isEvicted } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import { badEntryPage, badEntryText, EntryError } from "../../storage/entry-error.js";
-import { foundCluster, founded, whileLocked } from "../founding.js";
-import type { FoundingParts, RestoredIds } from "../founding.js";
+import { bootstrapCluster, bootstrapState, whileLocked } from "../founding.js";
+import type { BootstrapParts, RestoredIds } from "../founding.js";
 import { replacing } from "../new-numbers.js";
-import type { RestoreRoom } from "../restore-room.js";
+import type { RestoreSpace } from "../restore-room.js";
 import { catalogOf, chooseCluster, timeText, UnreachableTime } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { BucketCalls } from "./bucket-calls.js";
 import type { BucketCallsParts } from "./bucket-calls.js";
 import { forgetCluster } from "./forget-cluster.js";
-import { forkText, isInFork, rivalOf, rivalText } from "./histories.js";
-import type { Fork, Rival } from "./histories.js";
-import type { Past } from "./lineage.js";
-import { givenUp } from "./missing-files.js";
-import type { JournalSource, Reached, RestoreGoal } from "./replay-journal.js";
+import { foreignMarkerOf, foreignMarkerText, forkText, isInFork } from "./histories.js";
+import type { ForeignMarker, Fork } from "./histories.js";
+import type { HistoryPrefix } from "./lineage.js";
+import { replaceWithHoles } from "./missing-files.js";
+import type { JournalSource, Reached, RestoreTarget } from "./replay-journal.js";
 import { restoreLogs } from "./restore-logs.js";
 import { copySegments, ownersOf } from "./segment-objects.js";
 
@@ -39,7 +39,7 @@ const damageRemedy = "to restore all other records, add --accept-damage";
 const wholeSegments = "which leaves out each whole segment, including its readable records";
 const evictedRemedy = `first try restore --local, which may get them back; ${damageRemedy}`;
 
-export interface BucketRestoreParts extends FoundingParts, BucketCallsParts, RestoreGoal {
+export interface BucketRestoreParts extends BootstrapParts, BucketCallsParts, RestoreTarget {
   /** May be missing if the bucket has only one cluster. */
   readonly clusterId?: string | undefined;
   /** The segment size of the new cluster. Default: that of the original. */
@@ -65,7 +65,7 @@ export interface RestoredFromBucket extends RestoredIds, Reached {
   readonly holes: readonly SegmentRef[];
   /** Where the histories parted, if the result is the one of two that went further. */
   readonly fork: Fork | undefined;
-  readonly rival: Rival | undefined;
+  readonly rival: ForeignMarker | undefined;
 }
 
 /**
@@ -85,7 +85,7 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
   );
   const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
   const copies = { hasBegun: false };
-  const write = async (room: RestoreRoom) => {
+  const write = async (room: RestoreSpace) => {
     const source = { ...parts, calls, clusterId, catalog, room };
     const logs = await restoreLogs(source, usable).catch(async (error: unknown) => {
       const isLack = error instanceof UnreachableTime || error instanceof DamageError;
@@ -101,7 +101,7 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
       const fault = `${what}, and ${bad.length} of ${allSegments(state).length} segments are lost`;
       if (parts.acceptsDamage !== true)
         throw new DamageError(file, 0, `${fault}; ${damageRemedy}, ${wholeSegments}`);
-      state = await givenUp(source, state, bad);
+      state = await replaceWithHoles(source, state, bad);
     }
     const refs = allSegments(state).filter(isEvicted);
     copies.hasBegun = refs.length > 0;
@@ -117,14 +117,14 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
       throw new DamageError(`${clusterId}/${lost[0]}`, 0, `${count}; ${evictedRemedy}`);
     }
     const { segmentBytes = state.segmentBytes } = parts;
-    const copy = founded(parts, ids, { ...withInheritedObjects(state), segmentBytes });
+    const copy = bootstrapState(parts, ids, { ...withInheritedObjects(state), segmentBytes });
     const checkpoint = parts.replacesSource === true ? replacing(copy, clusterId, state) : copy;
     const fork = catalog.forks.findLast(({ last }) => last < base.index);
     const holes = bad.map(({ ref }) => ref);
     return { ...replayed, checkpoint, lost, holes, fork, rival, sourceClusterId: clusterId };
   };
   try {
-    const found = async () => foundCluster(parts, { ids, bytes: 0 }, write);
+    const found = async () => bootstrapCluster(parts, { ids, bytes: 0 }, write);
     return await whileLocked(disk, undefined, found);
   } catch (error) {
     const { clock } = parts;
@@ -142,14 +142,15 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
 /** @throws UnreachableTime if another history went further, unless the operator names an entry. */
 async function checkRival(
   { calls, catalog, beforeEntry }: JournalSource,
-  past: Past,
-): Promise<Rival | undefined> {
-  const rival = await rivalOf(calls, past);
+  past: HistoryPrefix,
+): Promise<ForeignMarker | undefined> {
+  const rival = await foreignMarkerOf(calls, past);
   const isAhead = rival !== undefined && rival.index > catalog.plan.lastIndex;
   if (!isAhead || beforeEntry !== undefined) return rival;
   throw new UnreachableTime(
-    `The cluster has two histories: ${rivalText(rival)} (${rival.key}). So the backup may have ` +
-      "the copy's records. With --until, choose a time before the copy started. To restore this " +
+    `The cluster has two histories: ${foreignMarkerText(rival)} (${rival.key}). ` +
+      "So the backup may have the copy's records. " +
+      "With --until, choose a time before the copy started. To restore this " +
       `history anyway, add --before-entry ${past.index + 1}.`,
   );
 }

@@ -18,30 +18,30 @@ import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import { Replay } from "../replay.js";
-import type { RestoreRoom } from "../restore-room.js";
+import type { RestoreSpace } from "../restore-room.js";
 import { writeCluster } from "../restore-writing.js";
 import { openBase, UnreachableTime } from "./backup-catalog.js";
 import type { Base } from "./backup-catalog.js";
 import { asDamage } from "./bucket-calls.js";
-import { Lineage, pastOf } from "./lineage.js";
-import type { Past } from "./lineage.js";
+import { historyPrefixOf, Lineage } from "./lineage.js";
+import type { HistoryPrefix } from "./lineage.js";
 import { downloadMissing, setAside, sparesDirectory } from "./missing-files.js";
 import type { LostSegment } from "./missing-files.js";
 import { replayJournal } from "./replay-journal.js";
 import type { JournalSource, Reached } from "./replay-journal.js";
 import { downloadSegment, isStored, ownersOf } from "./segment-objects.js";
-import { workAhead } from "./work-ahead.js";
+import { prefetch } from "./work-ahead.js";
 
 interface Source extends JournalSource {
   readonly disk: Disk;
   readonly clock: Clock;
-  readonly room: RestoreRoom;
+  readonly room: RestoreSpace;
   readonly isLocal?: boolean | undefined;
 }
 
 interface Attempt extends Reached {
   readonly base: Base;
-  readonly past: Past;
+  readonly past: HistoryPrefix;
   readonly checkpoint: Checkpoint;
   /** The segments of that state that should have a file, but have none. */
   readonly lost: readonly LostSegment[];
@@ -133,7 +133,7 @@ async function fromBase(source: Source, base: Base): Promise<Attempt> {
     .then(async (reached) => ({ ...reached, base, checkpoint: await replay.finish() }))
     .finally(async () => replay.close());
   const { checkpoint: state, index } = replayed;
-  const past = { ...pastOf(state), index };
+  const past = { ...historyPrefixOf(state), index };
   if (lost.length === 0 && source.isLocal !== true) return { ...replayed, past, lost };
   const refs = keptOf(source, state);
   room.check(bytesIn(refs));
@@ -164,7 +164,7 @@ async function writeBase(
   const all = bytesIn(local);
   source.room.check(all);
   const owners = ownersOf(source.clusterId, checkpoint);
-  const downloads = workAhead(local.filter(isStored), async (ref) => ({
+  const downloads = prefetch(local.filter(isStored), async (ref) => ({
     ref,
     plain: await downloadSegment(calls, owners, ref).catch(asDamage),
   }));

@@ -14,7 +14,7 @@ import { DamageError } from "../../storage/damage.js";
 import type { StoredBytes } from "../../storage/commit-log/segment-bytes.js";
 import { asDamage, checkedBytesMax, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { workAhead } from "./work-ahead.js";
+import { prefetch } from "./work-ahead.js";
 
 /** The cluster that is restored, and then those whose objects it may not have copied yet. */
 export type Owners = readonly [own: string, ...sources: string[]];
@@ -105,7 +105,7 @@ export async function copySegments(calls: BucketCalls, copies: SegmentCopies): P
     bytes: Math.min(bytes, checkedBytesMax),
   }));
   const running = new Set<Promise<void>>();
-  const copied = workAhead(items, async ({ copy }) => {
+  const copied = prefetch(items, async ({ copy }) => {
     const copying = copyAndCheck(copy);
     running.add(copying);
     await copying;

@@ -16,7 +16,7 @@ interface Started<Result> {
  *
  * @param items Each says how much memory its work takes.
  */
-export async function* workAhead<Item extends { readonly bytes: number }, Result>(
+export async function* prefetch<Item extends { readonly bytes: number }, Result>(
   items: AsyncIterable<Item> | Iterable<Item>,
   work: (item: Item) => Promise<Result>,
 ): AsyncGenerator<Result, void, undefined> {

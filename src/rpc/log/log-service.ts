@@ -18,7 +18,7 @@ import type {
   ProduceResponse,
 } from "../../gen/log/v1/log.js";
 import type { LogScope } from "../../security/log-scope.js";
-import { isPatient } from "../../service/api.js";
+import { waitsForReplication } from "../../service/api.js";
 import type { ClusterService, LogService } from "../../service/api.js";
 import { recordsOf } from "../../service/log-sources.js";
 import type { LogFields } from "../../service/log-sources.js";
@@ -33,7 +33,7 @@ import {
 import { encodeConsumeResponse } from "../../wire/many-headers.js";
 import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
 import { addMethods } from "../operations.js";
-import { requireDecoded, tolerant, tryDecode } from "../server/call-gate.js";
+import { requireDecoded, tryDecode, withLenientDecoding } from "../server/call-gate.js";
 import type { CallContext } from "../server/call-gate.js";
 import type { ServedMethod } from "../shared-calls.js";
 import { consumeBatches, consumeStream, kindOfBatches } from "./consume-streams.js";
@@ -54,7 +54,7 @@ const identity = (wire: Buffer): Buffer => wire;
 
 /** The definition of `log.v1.Log` for the server. Some handlers take their messages as bytes. */
 const serverDefinition: ServiceDefinition = {
-  ...tolerant({
+  ...withLenientDecoding({
     ...logDefinition,
     produce: { ...logDefinition.produce, requestDeserialize: decodeProduceRequest },
     produceStream: { ...logDefinition.produceStream, requestDeserialize: decodeProduceRequest },
@@ -67,7 +67,7 @@ const serverDefinition: ServiceDefinition = {
     responseSerialize: encodeBatchResponse,
   },
   consumeBatches: {
-    ...tolerant({ consumeBatches: logDefinition.consumeBatches })["consumeBatches"],
+    ...withLenientDecoding({ consumeBatches: logDefinition.consumeBatches })["consumeBatches"],
     responseSerialize: encodeConsumedBatch,
   } as ServiceDefinition[string],
 };
@@ -85,7 +85,7 @@ async function produce(
 ): Promise<ProduceResponse> {
   const { gate, options } = parts;
   const append = singleAppendFrom(request, options.recordBytesMax);
-  const patient = isPatient(append.writeConcern);
+  const patient = waitsForReplication(append.writeConcern);
   gate.enter(append.bytes, patient);
   // If the node stops, the append stops waiting for more copies, so its client gets an answer.
   // On Node.js 20, `AbortSignal.any` would leave a reference in `closing` for each call.

@@ -11,12 +11,12 @@
  */
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 
-import { canJoin, togetherMax } from "../../common/api/append-terms.js";
+import { canJoin, perMessageMax } from "../../common/api/append-terms.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { ProduceRequest, ProduceResponse } from "../../gen/log/v1/log.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
-import { isPatient } from "../../service/api.js";
+import { waitsForReplication } from "../../service/api.js";
 import type { AppendAnswer } from "../../service/api.js";
 import { recordsOf } from "../../service/log-sources.js";
 import type { LogSources } from "../../service/log-sources.js";
@@ -31,7 +31,7 @@ import {
   tooFewCopiesFrom,
 } from "./log-messages.js";
 import type { SingleAppend } from "./log-messages.js";
-import { StreamLedger } from "./stream-ledger.js";
+import { StreamBackpressure } from "./stream-ledger.js";
 
 export type ProduceStreamCall = ServerDuplexStream<Decoded<ProduceRequest>, ProduceResponse>;
 
@@ -62,7 +62,7 @@ export class ProduceStream {
   readonly #call: ProduceStreamCall;
   readonly #parts: ProduceParts;
   readonly #context: CallContext;
-  readonly #ledger: StreamLedger;
+  readonly #ledger: StreamBackpressure;
   /** The groups of this turn of the event loop. */
   #turn: Group[] = [];
   /** Groups that are under way, or whose answers must wait for those of earlier groups. */
@@ -77,7 +77,7 @@ export class ProduceStream {
     this.#call = call;
     this.#context = context;
     this.#parts = parts;
-    this.#ledger = new StreamLedger(call, parts.options);
+    this.#ledger = new StreamBackpressure(call, parts.options);
   }
 
   /** Serves the stream until it ends. Rejects if it ends with an error. */
@@ -98,7 +98,7 @@ export class ProduceStream {
     let append: SingleAppend;
     try {
       append = singleAppendFrom(requireDecoded(message), this.#parts.options.recordBytesMax);
-      this.#parts.gate.enter(append.bytes, isPatient(append.writeConcern));
+      this.#parts.gate.enter(append.bytes, waitsForReplication(append.writeConcern));
     } catch (error) {
       this.#turn.push({ appends: [], bytes: 0, result: { error }, span: undefined });
       this.#scheduleFlush();
@@ -133,7 +133,7 @@ export class ProduceStream {
   async #append(group: Group): Promise<void> {
     const { isForwarded, signal: gone, scope } = this.#context;
     const { tracer } = this.#parts;
-    const patient = isPatient(group.appends[0]?.writeConcern);
+    const patient = waitsForReplication(group.appends[0]?.writeConcern);
     const span = tracer && traceStreamed(tracer, this.#call, isForwarded);
     group.span = span;
     try {
@@ -217,7 +217,7 @@ function endStep({ span, result }: Group): void {
 
 function hasRoom({ appends, bytes }: Group, append: SingleAppend): boolean {
   const [first] = appends;
-  const { count: countMax, bytes: bytesMax } = togetherMax;
+  const { count: countMax, bytes: bytesMax } = perMessageMax;
   if (first === undefined || appends.length >= countMax) return false;
   return bytes + append.bytes <= bytesMax && canJoin(first, append);
 }

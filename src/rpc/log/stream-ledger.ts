@@ -4,7 +4,7 @@
  * A request counts until the connection has taken its answer. So if a client doesn't read its
  * answers, its requests aren't read either.
  */
-export interface LedgerLimits {
+export interface BackpressureLimits {
   readonly streamRecordsInFlightMax: number;
   readonly streamBytesInFlightMax: number;
 }
@@ -15,14 +15,14 @@ interface Pausable {
   resume(): unknown;
 }
 
-export class StreamLedger {
+export class StreamBackpressure {
   readonly #stream: Pausable;
-  readonly #limits: LedgerLimits;
+  readonly #limits: BackpressureLimits;
   #records = 0;
   #bytes = 0;
   #isPaused = false;
 
-  constructor(stream: Pausable, limits: LedgerLimits) {
+  constructor(stream: Pausable, limits: BackpressureLimits) {
     this.#stream = stream;
     this.#limits = limits;
   }

@@ -18,7 +18,7 @@ import { unsent } from "../../common/api/older-servers.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LeaderHint } from "../../common/errors.js";
 import { ClusterServiceService as methods } from "../../gen/cluster/v1/cluster.js";
-import { isPatient } from "../../service/api.js";
+import { waitsForReplication } from "../../service/api.js";
 import type {
   AppendAnswer,
   AppendReceipt,
@@ -30,11 +30,11 @@ import type {
   JoinRequest,
   NodeIdentity,
 } from "../../service/api.js";
-import type { PeerCalls, PeerTerms } from "../../service/peer-calls.js";
+import type { PeerCalls, PeerRequestOptions } from "../../service/peer-calls.js";
 import { formatAddress, parseAddress, requireAddress } from "../../wire/addresses.js";
 import { credentialsWith } from "../../wire/credentials.js";
 import { messageBytesMaxDefault } from "../../wire/held-channel.js";
-import type { CallTerms } from "../../wire/call-terms.js";
+import type { RpcCallOptions } from "../../wire/call-terms.js";
 import { NodeConnection } from "../../wire/node-connection.js";
 import type { ConnectionParts, UnaryMethod } from "../../wire/node-connection.js";
 import {
@@ -182,7 +182,7 @@ export class GrpcPeerCalls implements PeerCalls {
     rpcAddr: string,
     name: N,
     request: In<N>,
-    terms: PeerTerms = {},
+    terms: PeerRequestOptions = {},
   ): Promise<Out<N>> {
     const { callMsMax, changeMsMax } = this.#options;
     const { kind, at, isBulk = false } = operations[name];
@@ -208,7 +208,7 @@ export class GrpcPeerCalls implements PeerCalls {
    *
    * @throws ProglogError `unsafe-change` for such a leader; the signal's reason.
    */
-  async #requireTickets(rpcAddr: string, terms: PeerTerms): Promise<void> {
+  async #requireTickets(rpcAddr: string, terms: PeerRequestOptions): Promise<void> {
     try {
       await this.call(rpcAddr, "takeTicket", {}, terms);
     } catch (cause) {
@@ -226,7 +226,7 @@ export class GrpcPeerCalls implements PeerCalls {
    *
    * @throws ProglogError `unavailable`; the signal's reason.
    */
-  async #requireCaller(rpcAddr: string, { signal }: PeerTerms): Promise<void> {
+  async #requireCaller(rpcAddr: string, { signal }: PeerRequestOptions): Promise<void> {
     if (signal === undefined) return;
     await this.call(rpcAddr, "status", { isLocal: true }, { signal }).catch((error: unknown) => {
       // The change would wait for the same silent node, long after another one leads.
@@ -254,7 +254,7 @@ export class GrpcPeerCalls implements PeerCalls {
     // Appends that may have to wait for more copies after their commit have a stream of their own.
     // The leader stops reading a stream if too many of its appends wait, and other appends must not
     // get stuck behind the waiting ones.
-    const relay = isPatient(request.writeConcern) ? "patientRelay" : "relay";
+    const relay = waitsForReplication(request.writeConcern) ? "patientRelay" : "relay";
     peer[relay] ??= new RelayStream(() => this.#link(leader.rpcAddr), {
       clock: this.#clock,
       limits: this.#options,
@@ -334,7 +334,7 @@ export class GrpcPeerCalls implements PeerCalls {
     rpcAddr: string,
     method: UnaryMethod<Request, Response>,
     request: Request,
-    terms: CallTerms,
+    terms: RpcCallOptions,
   ): Promise<Response> {
     this.#requireOpen();
     const connection = this.#connect(rpcAddr);

@@ -13,7 +13,7 @@ import { Metadata, status } from "@grpc/grpc-js";
 
 import { parseTags, tagsText } from "../../common/tags.js";
 import type { Member, NodeId } from "../../raft/message.js";
-import type { Introduction } from "../../replica/transport.js";
+import type { NodeInfo } from "../../replica/transport.js";
 import { parseAddress } from "../../wire/addresses.js";
 import { clusterIdKey } from "../../wire/node-connection.js";
 
@@ -21,16 +21,16 @@ import { clusterIdKey } from "../../wire/node-connection.js";
  * The streams to a peer: `bulk` for entries, and `control` for messages that must not wait behind
  * entries.
  */
-export type Lane = "bulk" | "control";
+export type PeerStreamKind = "bulk" | "control";
 
-export const lanes: readonly Lane[] = ["bulk", "control"];
+export const peerStreamKinds: readonly PeerStreamKind[] = ["bulk", "control"];
 
 export interface Handshake {
   readonly clusterId: string;
-  readonly from: Introduction;
+  readonly from: NodeInfo;
   readonly to: NodeId;
   /** Undefined for calls other than Exchange. */
-  readonly lane: Lane | undefined;
+  readonly lane: PeerStreamKind | undefined;
 }
 
 /** The gRPC status of a refused call. */
@@ -151,7 +151,7 @@ export function readHandshake(metadata: Metadata, local: Local): Handshake | Ref
         "which this cluster uses. Upgrade it.",
     );
   }
-  return { clusterId, from, to, lane: lanes.find((known) => known === lane) };
+  return { clusterId, from, to, lane: peerStreamKinds.find((known) => known === lane) };
 }
 
 function faultOf(from: Member, lane: string): string | undefined {

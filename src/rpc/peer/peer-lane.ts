@@ -22,11 +22,11 @@ import type { Message } from "../../raft/message.js";
 import type { Peer } from "../../replica/transport.js";
 import { parseAddress } from "../../wire/addresses.js";
 import type { Address } from "../../wire/addresses.js";
-import type { HeldChannel } from "../../wire/held-channel.js";
+import type { ManagedChannel } from "../../wire/held-channel.js";
 import { callDirectly } from "../../wire/link/direct.js";
-import type { Lane } from "./peer-handshake.js";
+import type { PeerStreamKind } from "./peer-handshake.js";
 
-export interface LaneLimits {
+export interface PeerStreamLimits {
   readonly queueBytesMax: number;
   readonly messageBytesMax: number;
   readonly backoffMsMin: number;
@@ -35,14 +35,14 @@ export interface LaneLimits {
 }
 
 /** The parts of a transport that its lanes use. */
-export interface LanePort {
+export interface PeerStreamPort {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Pick<Logger, "info" | "warn">;
-  readonly limits: LaneLimits;
+  readonly limits: PeerStreamLimits;
   /** The metadata to open the stream with, or undefined while this node has no cluster. */
-  greeting(peer: Peer, lane: Lane): Metadata | undefined;
-  openChannel(address: Address): HeldChannel;
+  greeting(peer: Peer, lane: PeerStreamKind): Metadata | undefined;
+  openChannel(address: Address): ManagedChannel;
   /** Resolves to true if the host is an IP address or a name that resolves. Never rejects. */
   isFound(host: string): Promise<boolean>;
   encode(message: Message): Buffer;
@@ -53,7 +53,7 @@ export interface LanePort {
 }
 
 interface Try {
-  readonly channel: HeldChannel;
+  readonly channel: ManagedChannel;
   readonly call: ClientDuplexStream<Buffer, ExchangeResponse>;
   /** When the peer answered the handshake. */
   upSinceMs: number | undefined;
@@ -70,10 +70,10 @@ const startupGraceMs = 10_000;
 
 const identity = (wire: Buffer): Buffer => wire;
 
-export class PeerLane {
-  readonly #port: LanePort;
+export class PeerStream {
+  readonly #port: PeerStreamPort;
   readonly #peer: Peer;
-  readonly #lane: Lane;
+  readonly #lane: PeerStreamKind;
   #try: Try | undefined;
   /** Fires when the pause before the next attempt is over, or when a handshake takes too long. */
   #timer: Timer | undefined;
@@ -92,7 +92,7 @@ export class PeerLane {
   /** When the peer's time to start ends. Undefined once that has passed, or the stream was up. */
   #graceEndMs: number | undefined;
 
-  constructor(port: LanePort, peer: Peer, lane: Lane) {
+  constructor(port: PeerStreamPort, peer: Peer, lane: PeerStreamKind) {
     this.#port = port;
     this.#peer = peer;
     this.#lane = lane;

@@ -34,27 +34,28 @@ import type {
 } from "../../gen/raft/v1/raft.js";
 import type { Member, Message, NodeId } from "../../raft/message.js";
 import { isBulk } from "../../replica/transport.js";
-import type { Introduction, Peer, Transport } from "../../replica/transport.js";
+import type { NodeInfo, Peer, Transport } from "../../replica/transport.js";
 import type { Address } from "../../wire/addresses.js";
-import { holdChannel, wideWindowBytes } from "../../wire/held-channel.js";
+import { openManagedChannel, wideWindowBytes } from "../../wire/held-channel.js";
 import { serveDirectly } from "../../wire/link/direct.js";
 import { NameLookups } from "./name-lookups.js";
-import { handshakeMetadata, isRefusal, lanes, readHandshake } from "./peer-handshake.js";
-import type { Handshake, Lane, Refusal } from "./peer-handshake.js";
-import { PeerLane } from "./peer-lane.js";
-import type { LaneLimits, LanePort } from "./peer-lane.js";
+import { handshakeMetadata, isRefusal, peerStreamKinds, readHandshake } from "./peer-handshake.js";
+import type { Handshake, PeerStreamKind, Refusal } from "./peer-handshake.js";
+import { PeerStream } from "./peer-lane.js";
+import type { PeerStreamLimits, PeerStreamPort } from "./peer-lane.js";
 import { MessageEncoder, decodeMessage } from "./raft-codec.js";
 import { readSegment } from "./segment-call.js";
-import type { PeerAsking } from "./segment-call.js";
+import type { PeerTarget } from "./segment-call.js";
 import { readSnapshot } from "./snapshot-stream.js";
 
 type InboundCall = ServerDuplexStream<Buffer, ExchangeResponse>;
 type InboundStream =
   InboundCall | ServerWritableStream<FetchSnapshotRequest, FetchSnapshotResponse>;
 /** A call that starts with a handshake. */
-export type GreetedCall = InboundStream | ServerUnaryCall<ReadSegmentRequest, ReadSegmentResponse>;
+export type HandshakeCall =
+  InboundStream | ServerUnaryCall<ReadSegmentRequest, ReadSegmentResponse>;
 
-export interface PeerTransportOptions extends LaneLimits {
+export interface PeerTransportOptions extends PeerStreamLimits {
   /** Maximum number of open streams from peers. Further ones are refused. */
   readonly inboundCountMax: number;
   /** The longest wait for the next bytes of a snapshot. */
@@ -76,7 +77,7 @@ const peerTransportDefaults: PeerTransportOptions = Object.freeze({
 
 export interface PeerTransportParts {
   /** Returns this node. Called for each handshake, because the node's addresses may change. */
-  readonly self: () => Introduction;
+  readonly self: () => NodeInfo;
   /** Returns undefined until the node belongs to a cluster. Until then, the node has no streams. */
   readonly clusterId: () => string | undefined;
   /** Returns the disk format that a peer must know. The default is the oldest one. */
@@ -85,7 +86,7 @@ export interface PeerTransportParts {
   readonly onStranger?: (caller: Pick<Handshake, "clusterId" | "from">) => void;
   readonly clock: Clock;
   readonly random: Random;
-  readonly logger: LanePort["logger"];
+  readonly logger: PeerStreamPort["logger"];
   readonly options?: Partial<PeerTransportOptions>;
   /** Returns the credentials for each new connection. The default is plain text. */
   readonly credentials?: () => ChannelCredentials;
@@ -98,8 +99,11 @@ export class PeerTransport implements Transport {
   readonly #lookups = new NameLookups();
   readonly #parts: PeerTransportParts;
   readonly #options: PeerTransportOptions;
-  readonly #port: LanePort;
-  readonly #peers = new Map<NodeId, { readonly peer: Peer; readonly lanes: Map<Lane, PeerLane> }>();
+  readonly #port: PeerStreamPort;
+  readonly #peers = new Map<
+    NodeId,
+    { readonly peer: Peer; readonly lanes: Map<PeerStreamKind, PeerStream> }
+  >();
   /** The current streams from peers, by node and lane. */
   readonly #inbound = new Map<string, { readonly from: NodeId; readonly call: InboundCall }>();
   readonly #contactMs = new Map<NodeId, number>();
@@ -107,7 +111,7 @@ export class PeerTransport implements Transport {
   readonly #refusals: LogThrottle;
   #receive: ((message: Message) => void) | undefined;
   #reportUnreachable: ((peer: NodeId, isDown?: true) => void) | undefined;
-  #reportAddress: ((member: Introduction) => void) | undefined;
+  #reportAddress: ((member: NodeInfo) => void) | undefined;
   #reportInvitation: ((from: Member) => void) | undefined;
 
   constructor(parts: PeerTransportParts) {
@@ -140,7 +144,7 @@ export class PeerTransport implements Transport {
   }
 
   /** Registers a listener for the addresses and tags that peers send in accepted handshakes. */
-  onPeerAddress(report: (member: Introduction) => void): void {
+  onPeerAddress(report: (member: NodeInfo) => void): void {
     this.#reportAddress = report;
   }
 
@@ -174,7 +178,9 @@ export class PeerTransport implements Transport {
     }
     for (const [id, peer] of wanted) {
       if (this.#peers.has(id)) continue;
-      const opened = lanes.map((lane) => [lane, new PeerLane(this.#port, peer, lane)] as const);
+      const opened = peerStreamKinds.map(
+        (lane) => [lane, new PeerStream(this.#port, peer, lane)] as const,
+      );
       this.#peers.set(id, { peer, lanes: new Map(opened) });
     }
   }
@@ -223,7 +229,7 @@ export class PeerTransport implements Transport {
   }
 
   /** Checks the metadata of a call. Returns the handshake, or a refusal with the reason. */
-  checkHandshake(call: GreetedCall): Handshake | Refusal {
+  checkHandshake(call: HandshakeCall): Handshake | Refusal {
     if (this.#closing.signal.aborted) {
       return { code: status.UNAVAILABLE, details: "The node is stopping." };
     }
@@ -271,7 +277,7 @@ export class PeerTransport implements Transport {
     return readSegment(request, this.#asking(peer, signal, this.#options.segmentMsMax));
   }
 
-  #asking(peer: Peer, signal: AbortSignal, idleMsMax: number): PeerAsking {
+  #asking(peer: Peer, signal: AbortSignal, idleMsMax: number): PeerTarget {
     return {
       clock: this.#parts.clock,
       idleMsMax,
@@ -324,19 +330,19 @@ export class PeerTransport implements Transport {
     if (!isHeard && !this.#peers.has(id)) this.#contactMs.delete(id);
   }
 
-  #greeting(peer: Peer, lane: Lane | undefined): Metadata | undefined {
+  #greeting(peer: Peer, lane: PeerStreamKind | undefined): Metadata | undefined {
     const clusterId = this.#parts.clusterId();
     if (clusterId === undefined) return undefined;
     return handshakeMetadata({ clusterId, from: this.#parts.self(), to: peer.id, lane });
   }
 
-  #openChannel(address: Address): ReturnType<typeof holdChannel> {
+  #openChannel(address: Address): ReturnType<typeof openManagedChannel> {
     const credentials = this.#parts.credentials?.() ?? channelCredentials.createInsecure();
     const { messageBytesMax } = this.#options;
     // Raft messages go over these streams, so this node must notice within seconds that a peer is
     // cut off.
     const limits = { messageBytesMax, keepAliveMs: 1000, windowBytesMax: wideWindowBytes };
-    return holdChannel(address, credentials, { ...limits, clock: this.#parts.clock });
+    return openManagedChannel(address, credentials, { ...limits, clock: this.#parts.clock });
   }
 }
 

@@ -16,7 +16,12 @@
  */
 import { BatchStream } from "../../client/grpc/produce/batch-stream.js";
 import type { NodeCalls } from "../../client/grpc/node-calls.js";
-import { canJoin, conditionsIn, textBytesOf, togetherMax } from "../../common/api/append-terms.js";
+import {
+  canJoin,
+  conditionsIn,
+  perMessageMax,
+  textBytesOf,
+} from "../../common/api/append-terms.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { countRecords } from "../../common/record.js";
@@ -69,7 +74,7 @@ interface Append {
 }
 
 /** A message with one or more appends. */
-interface Letter {
+interface RelayMessage {
   readonly id: number;
   readonly appends: readonly Append[];
   readonly request: BatchRequest;
@@ -96,9 +101,9 @@ export class RelayStream {
   readonly #parts: RelayParts;
   #turn: Append[] = [];
   /** The messages to write, in order. */
-  #outbox: Letter[] = [];
+  #outbox: RelayMessage[] = [];
   /** All messages without an answer, written or not, by id. */
-  readonly #letters = new Map<number, Letter>();
+  readonly #letters = new Map<number, RelayMessage>();
   #connection: Connection | undefined;
   readonly #dropped = new Set<Promise<void>>();
   #nextId = 1;
@@ -189,7 +194,7 @@ export class RelayStream {
       const { request } = append;
       const [first = append] = together;
       bytes += request.records.length;
-      const isFull = together.length >= togetherMax.count || bytes > togetherMax.bytes;
+      const isFull = together.length >= perMessageMax.count || bytes > perMessageMax.bytes;
       if (first !== append && (isFull || !canJoin(first.request, request))) {
         this.#post(together);
         together = [];
@@ -228,7 +233,7 @@ export class RelayStream {
       traceparents: tracesOf(appends),
     };
     const waitMs = (timeoutMs ?? this.#parts.limits.relayTimeoutMs) + answerMarginMs;
-    const letter: Letter = { id, appends, request, isWritten: false, timer: undefined };
+    const letter: RelayMessage = { id, appends, request, isWritten: false, timer: undefined };
     letter.timer = this.#parts.clock.setTimer(waitMs, () => this.#expire(letter));
     this.#letters.set(id, letter);
     this.#outbox.push(letter);
@@ -292,7 +297,7 @@ export class RelayStream {
     }
   }
 
-  #refuse(letter: Letter, error: ProglogError): void {
+  #refuse(letter: RelayMessage, error: ProglogError): void {
     const isOthers = letter.appends.length > 1 && ownFaults.has(error.code);
     if (!isOthers || error.outcome !== "not_applied") {
       for (const append of letter.appends) append.reject(error);
@@ -304,7 +309,7 @@ export class RelayStream {
     this.#write();
   }
 
-  #expire(letter: Letter): void {
+  #expire(letter: RelayMessage): void {
     this.#forget(letter);
     this.#outbox = this.#outbox.filter((other) => other !== letter);
     for (const append of letter.appends) {
@@ -338,7 +343,7 @@ export class RelayStream {
     this.#dropped.add(dropped);
   }
 
-  #forget(letter: Letter): void {
+  #forget(letter: RelayMessage): void {
     letter.timer?.cancel();
     this.#letters.delete(letter.id);
   }

@@ -8,23 +8,23 @@ import type { Metadata, ServiceError } from "@grpc/grpc-js";
 
 import type { Clock, Timer } from "../../common/clock.js";
 import { isErrorCode, ProglogError } from "../../common/errors.js";
-import { setSilenceTimer } from "../../common/silence.js";
+import { setIdleTimer } from "../../common/silence.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
 import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.js";
 import type { Peer } from "../../replica/transport.js";
 import { requireAddress } from "../../wire/addresses.js";
 import type { Address } from "../../wire/addresses.js";
-import type { HeldChannel } from "../../wire/held-channel.js";
+import type { ManagedChannel } from "../../wire/held-channel.js";
 
 /** The trailer with the code of a ProglogError. */
 export const errorCodeKey = "proglog-code";
 
 /** The peer to call, and how to reach it. */
-export interface PeerAsking {
+export interface PeerTarget {
   readonly peer: Peer;
   /** The handshake, or undefined if this node has no cluster. */
   readonly metadata: Metadata | undefined;
-  readonly openChannel: (address: Address) => HeldChannel;
+  readonly openChannel: (address: Address) => ManagedChannel;
   readonly signal: AbortSignal;
   readonly clock: Clock;
   /** How long the peer may send no data. */
@@ -32,8 +32,8 @@ export interface PeerAsking {
 }
 
 /** Opens a connection to a peer. The caller must close it. @throws ProglogError */
-export function dial({ peer, metadata, openChannel, signal }: PeerAsking): {
-  readonly channel: HeldChannel;
+export function dial({ peer, metadata, openChannel, signal }: PeerTarget): {
+  readonly channel: ManagedChannel;
   readonly metadata: Metadata;
 } {
   const address = requireAddress(peer.rpcAddr, `The rpcAddr of node ${peer.id}`);
@@ -62,7 +62,7 @@ function cameToNothing(): ProglogError {
 /** Reads a piece of a segment from a peer. See PeerTransport.readSegment. */
 export async function readSegment(
   request: ReadSegmentRequest,
-  asking: PeerAsking,
+  asking: PeerTarget,
 ): Promise<ReadSegmentResponse> {
   const { signal, clock, idleMsMax } = asking;
   const { channel, metadata } = dial(asking);
@@ -79,7 +79,7 @@ export async function readSegment(
         },
       );
       const limit = { timeoutMs: idleMsMax, receivedBytes: channel.receivedBytes };
-      timer = setSilenceTimer(clock, limit, () => {
+      timer = setIdleTimer(clock, limit, () => {
         reject(cameToNothing());
         call.cancel();
       });

@@ -8,11 +8,11 @@
 import type { ClientReadableStream, ServerWritableStream, ServiceError } from "@grpc/grpc-js";
 
 import { ProglogError } from "../../common/errors.js";
-import { setSilenceTimer } from "../../common/silence.js";
+import { setIdleTimer } from "../../common/silence.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
 import type { FetchSnapshotRequest, FetchSnapshotResponse } from "../../gen/raft/v1/raft.js";
 import { dial, peerError } from "./segment-call.js";
-import type { PeerAsking } from "./segment-call.js";
+import type { PeerTarget } from "./segment-call.js";
 
 /**
  * Sends a snapshot part by part. `write` resolves when the next part may follow. If the receiver
@@ -27,7 +27,7 @@ export type SnapshotHandler = (
 /** Reads the parts of a snapshot from a peer. See PeerTransport.fetchSnapshot. */
 export async function* readSnapshot(
   request: FetchSnapshotRequest,
-  reading: PeerAsking,
+  reading: PeerTarget,
 ): AsyncGenerator<FetchSnapshotResponse, void, undefined> {
   const { peer, clock, idleMsMax, signal } = reading;
   const { channel, metadata } = dial(reading);
@@ -51,7 +51,7 @@ export async function* readSnapshot(
   try {
     const parts = call[Symbol.asyncIterator]() as AsyncIterator<FetchSnapshotResponse>;
     for (;;) {
-      const timer = setSilenceTimer(clock, limit, () => {
+      const timer = setIdleTimer(clock, limit, () => {
         isIdle = true;
         cancel();
       });

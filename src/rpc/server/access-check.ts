@@ -14,9 +14,9 @@ import { ProglogError } from "../../common/errors.js";
 import { bearerOf } from "../../security/access.js";
 import type { Right } from "../../security/access.js";
 import { everyLog, LogScope } from "../../security/log-scope.js";
-import type { Pass } from "../../security/pass.js";
-import { Visit } from "../../security/visit.js";
-import type { Guard } from "../../security/visit.js";
+import type { Permissions } from "../../security/pass.js";
+import { AuthContext } from "../../security/visit.js";
+import type { AuthServices } from "../../security/visit.js";
 import { bindings, methodOf } from "../../wire/bindings.js";
 import type { TlsListener } from "../../wire/tls/tls-listener.js";
 import { statusFrom } from "./grpc-errors.js";
@@ -58,7 +58,7 @@ export function rightOf(path: string): Right | undefined {
 
 /** A call's visit, and the logs that its caller may use. */
 export interface Admission {
-  readonly visit: Visit;
+  readonly visit: AuthContext;
   readonly scope: LogScope;
 }
 
@@ -69,16 +69,16 @@ interface Call {
 /** Hands what the interceptor has found on to the gate, by the metadata of each call. */
 export class Admissions {
   readonly #checked = new WeakMap<Metadata, Admission>();
-  readonly #guard: Guard;
+  readonly #guard: AuthServices;
   readonly #unchecked: LogScope;
 
-  constructor(guard: Guard) {
+  constructor(guard: AuthServices) {
     this.#guard = guard;
     this.#unchecked = guard.access === undefined ? everyLog : new LogScope([]);
   }
 
-  newVisit(call: Call): Visit {
-    return new Visit(this.#guard, "grpc", () => call.getPeer().replace(/:\d+$/, ""));
+  newVisit(call: Call): AuthContext {
+    return new AuthContext(this.#guard, "grpc", () => call.getPeer().replace(/:\d+$/, ""));
   }
 
   set(metadata: Metadata, admission: Admission): void {
@@ -93,7 +93,7 @@ export class Admissions {
 }
 
 /** @throws ProglogError `unauthenticated`, `permission-denied`. */
-function checkMethod(pass: Pass, path: string, right: Right): void {
+function checkMethod(pass: Permissions, path: string, right: Right): void {
   const scope = pass.scopeOf(right);
   if (path === bindings.explain.path) pass.refuseNarrowed();
   if (right !== "read" && !path.startsWith("/log.v1.Log/")) scope.checkWhole();
@@ -105,7 +105,7 @@ function checkMethod(pass: Pass, path: string, right: Right): void {
  * @returns The logs that the caller may use, or the refusal, which is then in the audit trail.
  */
 export function admit(
-  visit: Visit,
+  visit: AuthContext,
   { path, requestStream }: { readonly path: string; readonly requestStream: boolean },
 ): LogScope | ProglogError {
   const right = methodRights[path] ?? "node";

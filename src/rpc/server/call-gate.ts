@@ -28,7 +28,7 @@ import type { Lane } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
 import type { NodeIdentity } from "../../service/api.js";
-import { StreamPlaces } from "../../service/records/stream-places.js";
+import { StreamPermits } from "../../service/records/stream-places.js";
 import type { StreamKind, StreamRefusals } from "../../service/records/stream-places.js";
 import { methodOf } from "../../wire/bindings.js";
 import { forwardedKey, localKey } from "../../wire/node-connection.js";
@@ -44,7 +44,7 @@ import { cutCall } from "./grpc-internals.js";
 /** Replaces a message that can't be decoded, so that the handler can answer with a reason. */
 const undecodable: unique symbol = Symbol("undecodable");
 
-/** A message from a service definition that `tolerant` returned. */
+/** A message from a service definition that `withLenientDecoding` returned. */
 export type Decoded<Request> = Request | typeof undecodable;
 
 /** @throws ProglogError `invalid-request` if the message could not be decoded. */
@@ -67,7 +67,7 @@ export function tryDecode<Request>(
 }
 
 /** Returns the same service definition, but leaves malformed messages to the handlers. */
-export function tolerant(definition: ServiceDefinition): ServiceDefinition {
+export function withLenientDecoding(definition: ServiceDefinition): ServiceDefinition {
   const methods = Object.entries(definition).map(([name, method]) => {
     const requestDeserialize = (wire: Buffer): unknown =>
       tryDecode(method.requestDeserialize, wire);
@@ -139,7 +139,7 @@ export class CallGate {
   readonly #tracer: Tracer | undefined;
   readonly #lane: Lane | undefined;
   readonly #streams = new Set<AbortController>();
-  readonly #places: StreamPlaces;
+  readonly #places: StreamPermits;
   /** Number of open streams of services that `guard` wrapped. */
   #guardedStreams = 0;
   /** Number of open streams that carry calls. */
@@ -166,7 +166,7 @@ export class CallGate {
     this.#admissions = admissions;
     this.#tracer = tracer;
     this.#lane = lane;
-    this.#places = new StreamPlaces(streamRefusals);
+    this.#places = new StreamPermits(streamRefusals);
   }
 
   /** The number of open streams. */

@@ -6,11 +6,11 @@
 import type { Metadata } from "@grpc/grpc-js";
 
 import type { NodeIdentity } from "../../service/api.js";
-import { checkMeantCluster } from "../../service/cluster/meant-cluster.js";
+import { checkClusterId } from "../../service/cluster/meant-cluster.js";
 import { clusterIdKey } from "../../wire/node-connection.js";
 
-/** @throws the errors of `checkMeantCluster`. */
+/** @throws the errors of `checkClusterId`. */
 export function checkCluster(metadata: Metadata, identify: () => NodeIdentity): void {
   const [named] = metadata.get(clusterIdKey);
-  if (named !== undefined) checkMeantCluster(named.toString(), identify());
+  if (named !== undefined) checkClusterId(named.toString(), identify());
 }

@@ -15,7 +15,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { WorkBudget } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Tracer } from "../../observability/tracing.js";
-import type { Guard } from "../../security/visit.js";
+import type { AuthServices } from "../../security/visit.js";
 import type { ClusterService } from "../../service/api.js";
 import type { Context } from "../../service/handlers.js";
 import type { LogSources } from "../../service/log-sources.js";
@@ -40,7 +40,7 @@ import { allowResets, enlargeServerWindow, serverChannelOptions } from "./http2-
 import { partialMessageInterceptor } from "./partial-messages.js";
 import { addReflection } from "./reflection.js";
 
-export interface RpcServerSettings extends LogSources, Guard {
+export interface RpcServerSettings extends LogSources, AuthServices {
   readonly cluster: ClusterService;
   /** Runs the operations. */
   readonly call: Call<Context>;

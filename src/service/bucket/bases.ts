@@ -22,7 +22,7 @@ export interface BasesParts extends TermParts {
   readonly rateLimit: RateLimit;
 }
 
-interface Keep {
+interface RetentionPolicy {
   readonly limits: BucketLimits;
   readonly keepMs: number;
   /** True if an operator has asked for the expiry, which then goes by the clock alone. */
@@ -30,7 +30,7 @@ interface Keep {
 }
 
 /** The time between two bases. */
-export function basePeriodMs({ limits, keepMs }: Keep): number {
+export function basePeriodMs({ limits, keepMs }: RetentionPolicy): number {
   return Math.min(limits.baseMs, Math.max(keepMs, limits.lookMs));
 }
 
@@ -49,7 +49,7 @@ export function lacksBase(parts: TermParts): boolean {
  * as much as the time that has passed after it, and as two periods at most.
  */
 export function oldestNeeded(
-  keep: Keep,
+  keep: RetentionPolicy,
   bases: readonly BaseRow[],
   nowMs: number,
 ): BaseRow | undefined {
@@ -69,8 +69,8 @@ export function oldestNeeded(
 }
 
 /** The oldest needed base, if it would have expired by the clock alone. */
-export function heldByLeap(
-  keep: Keep,
+export function keptAfterClockJump(
+  keep: RetentionPolicy,
   bases: readonly BaseRow[],
   nowMs: number,
 ): BaseRow | undefined {

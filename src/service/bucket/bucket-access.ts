@@ -24,7 +24,7 @@ import { probeName, withChecksum } from "../../storage/bucket/objects.js";
 import type { BucketFacts } from "./facts.js";
 import type { BucketLimits } from "./limits.js";
 
-export interface BucketAccessParts {
+export interface BucketClientParts {
   readonly bucket: Bucket;
   readonly clusterId: () => string;
   readonly clock: Clock;
@@ -66,8 +66,8 @@ const patienceMs = 4000;
 const neighborsMax = 10;
 const pageTriesMax = 6;
 
-export class BucketAccess {
-  readonly #parts: BucketAccessParts;
+export class BucketClient {
+  readonly #parts: BucketClientParts;
   /** The kinds of calls whose last one has failed. The newest failure is last. */
   readonly #failures = new Map<string, Failure>();
   /** Always the same, so that probes don't pile up if they can't be deleted. */
@@ -75,7 +75,7 @@ export class BucketAccess {
   /** True once the bucket has taken an object. */
   hasWritten = false;
 
-  constructor(parts: BucketAccessParts) {
+  constructor(parts: BucketClientParts) {
     this.#parts = parts;
     this.#probeName = probeName(parts.random);
   }

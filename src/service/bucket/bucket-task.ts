@@ -1,5 +1,5 @@
 /**
- * The background tasks that use the bucket. `BucketAccess` logs failed requests, so a task logs
+ * The background tasks that use the bucket. `BucketClient` logs failed requests, so a task logs
  * only its other failures.
  */
 import type { Logger } from "../../observability/logger.js";

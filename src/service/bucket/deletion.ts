@@ -11,23 +11,23 @@
 import { BucketError, KeptObjects } from "../../storage/bucket/bucket.js";
 import { journalRangeOf } from "../../storage/bucket/objects.js";
 import { markOf } from "../../storage/bucket/writers.js";
-import { Dates } from "../cleaning/dates.js";
+import { Deadlines } from "../cleaning/dates.js";
 import { oldestNeeded } from "./bases.js";
 import type { Journal } from "./journal.js";
 import { lostButInBackup, mayBeInBackup } from "./last-copies.js";
-import { fateOf } from "./leftovers.js";
-import type { Fate } from "./leftovers.js";
-import { floorOf, storedSegments, survey } from "./survey.js";
-import type { Survey, SurveyParts } from "./survey.js";
+import { orphanStatusOf } from "./leftovers.js";
+import type { OrphanStatus } from "./leftovers.js";
+import { floorOf, scanBucket, storedSegments } from "./survey.js";
+import type { BucketScan, BucketScanParts } from "./survey.js";
 import { change, keepMsOf, stateOf } from "./term.js";
 import { interimVersions } from "./versions.js";
 
-export interface DeletionParts extends SurveyParts {
-  readonly journal: SurveyParts["journal"] & Pick<Journal, "end">;
+export interface DeletionParts extends BucketScanParts {
+  readonly journal: BucketScanParts["journal"] & Pick<Journal, "end">;
   /** When this node started, by its monotonic clock. */
   readonly startedMs: number;
   /** Gets each listing, before anything is deleted. */
-  readonly onSurvey: (found: Survey) => Promise<void>;
+  readonly onSurvey: (found: BucketScan) => Promise<void>;
 }
 
 /** Retired objects are deleted together, this many times in `retiredMs`. */
@@ -42,7 +42,7 @@ export class Deletion {
   /** The lost object because of which the last `expire` has kept bases that are too old. */
   heldBy: string | undefined;
   readonly #parts: DeletionParts;
-  readonly #dates: Dates;
+  readonly #dates: Deadlines;
   #waveMs = -Infinity;
   /** When the last sweep of this term has ended, or was refused. */
   #sweptMs = -Infinity;
@@ -58,7 +58,7 @@ export class Deletion {
 
   constructor(parts: DeletionParts) {
     this.#parts = parts;
-    this.#dates = new Dates(() => parts.replica.nowMs());
+    this.#dates = new Deadlines(() => parts.replica.nowMs());
   }
 
   /** Sweeps if that is due. Otherwise, it makes no request. */
@@ -67,7 +67,7 @@ export class Deletion {
     this.#isSweepDue = true;
     const due = this.#dueRetired();
     const reachable = this.#reachableIndex(new Set(due));
-    const found = await survey(this.#parts);
+    const found = await scanBucket(this.#parts);
     this.#listedBases = found.baseIndexes;
     await this.#parts.onSurvey(found);
     await this.#noteNeighbors();
@@ -120,7 +120,7 @@ export class Deletion {
     };
     if (!canExpire()) return;
     // The entry can't be undone, so a loss must be known before it.
-    if (isAlone || this.#backsUpEvicted()) await onSurvey(await survey(this.#parts));
+    if (isAlone || this.#backsUpEvicted()) await onSurvey(await scanBucket(this.#parts));
     if (!canExpire()) return;
     this.#isSweepDue = true;
     if (isEnding) await this.#parts.journal.end();
@@ -181,14 +181,15 @@ export class Deletion {
 
   /** @returns What is left to delete. */
   async #delete(
-    backup: Survey,
+    backup: BucketScan,
     due: readonly string[],
     reachable: number,
   ): Promise<"nothing" | "orphans"> {
     const { access, clock, startedMs, limits, signal } = this.#parts;
     const sweep = { floor: floorOf(stateOf(this.#parts)), due: new Set(due) };
-    const fates: Record<Fate, string[]> = { spare: [], early: [], unknown: [], due: [] };
-    for (const one of backup.leftovers) fates[await fateOf(this.#parts, one, sweep)].push(one.name);
+    const fates: Record<OrphanStatus, string[]> = { spare: [], early: [], unknown: [], due: [] };
+    for (const one of backup.leftovers)
+      fates[await orphanStatusOf(this.#parts, one, sweep)].push(one.name);
     // Without a retired twin, no row says since when the segment is gone. A copy has removed it
     // after its start.
     const isYoung = clock.now() - startedMs < limits.retiredMs;

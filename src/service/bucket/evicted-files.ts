@@ -15,7 +15,7 @@ import type { StoredRef } from "../../storage/commit-log/eviction/remote-segment
 import { isEvicted, logDirectory, segmentOfFile } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
-import { Turns } from "./turns.js";
+import { RoundRobin } from "./turns.js";
 
 export interface EvictedFilesParts {
   readonly replica: Pick<Replica, "logs" | "checkpoint">;
@@ -29,7 +29,7 @@ export class EvictedFiles {
   /** For each log, an offset below which no evicted segment has a file. */
   readonly #doneBelow = new Map<number, number>();
   /** Only for the logs in which a file has failed. */
-  readonly #turns = new Map<number, Turns<StoredRef>>();
+  readonly #turns = new Map<number, RoundRobin<StoredRef>>();
   /** The counters of the logs when nothing was left to do. */
   #seen = { evictedCount: -1, replacedCount: 0 };
 
@@ -73,7 +73,7 @@ export class EvictedFiles {
         held.add(ref);
       }
     }
-    const turns = this.#turns.get(log) ?? new Turns<StoredRef>(({ stored }) => stored.name);
+    const turns = this.#turns.get(log) ?? new RoundRobin<StoredRef>(({ stored }) => stored.name);
     const { error } = await turns.round([...held], async (ref) => {
       try {
         if (logs.holds(ref)) await touch(ref);

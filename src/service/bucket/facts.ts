@@ -5,7 +5,7 @@
 import type { BucketFault } from "../../storage/bucket/bucket.js";
 import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
 
-export interface KeepFacts {
+export interface RetentionFacts {
   /** How far back the cluster keeps its backup. */
   readonly keepMs: number;
   /** Each voter's `--backup-keep-ms`, if it has told it. */
@@ -31,7 +31,7 @@ export interface CheckFacts {
   readonly readBack: BucketNotes["read"];
   /** When the last one began after which the newest state could be restored. */
   readonly wholeMs: number | undefined;
-  readonly keep: KeepFacts | undefined;
+  readonly keep: RetentionFacts | undefined;
   /** The time of the oldest base, if only a possible leap of the clock keeps it. */
   readonly heldFromMs?: number | undefined;
 }

@@ -14,26 +14,26 @@ import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { segmentNaming } from "./last-copies.js";
 import type { Offloading } from "./offloading.js";
 import { floorOf } from "./survey.js";
-import type { Survey } from "./survey.js";
+import type { BucketScan } from "./survey.js";
 import { stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
 import { verify } from "./verifying.js";
 import type { Verdict } from "./verifying.js";
 
-export interface HealingParts extends TermParts {
+export interface ObjectRepairParts extends TermParts {
   readonly offloading: Pick<Offloading, "lose">;
 }
 
 /** Of each list of names. */
 const namesMax = 1000;
 
-export class Healing {
-  readonly #parts: HealingParts;
+export class ObjectRepair {
+  readonly #parts: ObjectRepairParts;
   readonly #suspects = new Set<string>();
   /** True if the damaged objects should be read again, because somebody may have put them back. */
   #isRecheckDue = false;
 
-  constructor(parts: HealingParts) {
+  constructor(parts: ObjectRepairParts) {
     this.#parts = parts;
   }
 
@@ -52,7 +52,7 @@ export class Healing {
     return segmentNaming(this.#parts.replica.logs, name);
   }
 
-  async afterSurvey({ plan, missingRetired }: Survey): Promise<void> {
+  async afterSurvey({ plan, missingRetired }: BucketScan): Promise<void> {
     const { notes, logger } = this.#parts;
     for (const { missing } of plan.brokenBases) await this.judge(missing, "damaged");
     const hole = plan.holes.at(-1);

@@ -10,7 +10,7 @@ import type { TermParts } from "./term.js";
 /** The leader's other work gets its turn after this many copies. */
 const roundCountMax = 32;
 
-export class Inheritance {
+export class InheritedObjects {
   readonly #parts: TermParts;
   /** The objects that are still to be copied. Undefined until the first listing. */
   #left: Set<string> | undefined;

@@ -6,22 +6,22 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { basePeriodMs } from "./bases.js";
-import type { KeepFacts } from "./facts.js";
+import type { RetentionFacts } from "./facts.js";
 import { stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
 
 /** A shorter time, except for 0, is probably a number that lacks its unit. */
 const plausibleMsMin = 60 * 60_000;
 
-export class Keeping {
+export class BackupRetention {
   readonly #parts: TermParts;
-  #voters: KeepFacts["voters"] = [];
+  #voters: RetentionFacts["voters"] = [];
 
   constructor(parts: TermParts) {
     this.#parts = parts;
   }
 
-  get facts(): KeepFacts | undefined {
+  get facts(): RetentionFacts | undefined {
     const { notes, replica, limits } = this.#parts;
     const { keepMs, lowering } = notes.now;
     if (keepMs === undefined) return undefined;
@@ -53,7 +53,7 @@ export class Keeping {
   }
 
   /** Takes the values that the voters have now. */
-  async hear(voters: KeepFacts["voters"]): Promise<void> {
+  async hear(voters: RetentionFacts["voters"]): Promise<void> {
     const { notes, replica } = this.#parts;
     const wantedMs = Math.max(...voters.map(({ keepMs }) => keepMs ?? 0));
     const hasAll = voters.every(({ keepMs }) => keepMs !== undefined);
@@ -71,7 +71,7 @@ export class Keeping {
   }
 
   /** Applies the voters' value now. @throws ProglogError `unsafe-change` unless they agree. */
-  async apply(voters: KeepFacts["voters"]): Promise<void> {
+  async apply(voters: RetentionFacts["voters"]): Promise<void> {
     const { notes, ownKeepMs } = this.#parts;
     const other = voters.find(({ keepMs }) => keepMs !== ownKeepMs);
     if (other !== undefined) {

@@ -37,24 +37,24 @@ import { isForked } from "../../storage/bucket/bucket-state.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
 import type { PeerCalls } from "../peer-calls.js";
-import { basePeriodMs, heldByLeap, lacksBase, sealLarge, takeBase } from "./bases.js";
+import { basePeriodMs, keptAfterClockJump, lacksBase, sealLarge, takeBase } from "./bases.js";
 import type { BasesParts } from "./bases.js";
 import { bucketTask } from "./bucket-task.js";
 import { Deletion } from "./deletion.js";
-import type { CheckFacts, KeepFacts } from "./facts.js";
-import { Healing } from "./healing.js";
-import { Inheritance } from "./inheritance.js";
+import type { CheckFacts, RetentionFacts } from "./facts.js";
+import { ObjectRepair } from "./healing.js";
+import { InheritedObjects } from "./inheritance.js";
 import { Journal } from "./journal.js";
 import type { JournalParts } from "./journal.js";
-import { Keeping } from "./keeping.js";
+import { BackupRetention } from "./keeping.js";
 import { lostButInBackup } from "./last-copies.js";
 import { Markers } from "./markers.js";
 import { Notes } from "./notes.js";
 import { Offloading } from "./offloading.js";
 import { ReadBack } from "./read-back.js";
-import { Strangers } from "./strangers.js";
-import { survey } from "./survey.js";
-import type { Survey } from "./survey.js";
+import { ForeignObjects } from "./strangers.js";
+import { scanBucket } from "./survey.js";
+import type { BucketScan } from "./survey.js";
 import { change, keepMsOf, stateOf } from "./term.js";
 
 export interface LeaderWorkParts extends Omit<JournalParts, "notes" | "stalls"> {
@@ -82,11 +82,11 @@ export class BucketLeaderWork {
   isReady = false;
   readonly #parts: LeaderWorkParts & BasesParts;
   readonly #deletion: Deletion;
-  readonly #inheritance: Inheritance;
-  readonly #keeping: Keeping;
-  readonly #healing: Healing;
+  readonly #inheritance: InheritedObjects;
+  readonly #keeping: BackupRetention;
+  readonly #healing: ObjectRepair;
   readonly #readBack: ReadBack;
-  readonly #strangers: Strangers;
+  readonly #strangers: ForeignObjects;
   readonly #tasks: Task[] = [];
   /** `Journal.bytes` at this term's last base. */
   #basedBytes = 0;
@@ -113,17 +113,17 @@ export class BucketLeaderWork {
     this.journal = new Journal(parts);
     this.offloading = new Offloading(parts);
     const { journal, offloading } = this;
-    this.#healing = new Healing({ ...parts, offloading });
+    this.#healing = new ObjectRepair({ ...parts, offloading });
     this.#readBack = new ReadBack({ ...parts, healing: this.#healing });
-    this.#strangers = new Strangers(parts);
-    const onSurvey = async (found: Survey): Promise<void> => {
+    this.#strangers = new ForeignObjects(parts);
+    const onSurvey = async (found: BucketScan): Promise<void> => {
       await this.#strangers.note(found);
       await this.#healing.afterSurvey(found);
       await this.#readBack.afterSurvey(found);
     };
     this.#deletion = new Deletion({ ...parts, journal, offloading, onSurvey });
-    this.#inheritance = new Inheritance(parts);
-    this.#keeping = new Keeping(parts);
+    this.#inheritance = new InheritedObjects(parts);
+    this.#keeping = new BackupRetention(parts);
     this.#hadBaseMs = parts.clock.now();
   }
 
@@ -161,7 +161,7 @@ export class BucketLeaderWork {
       readBack: read,
       wholeMs,
       keep: this.#keeping.facts,
-      heldFromMs: heldByLeap(keep, bases, replica.nowMs())?.atMs,
+      heldFromMs: keptAfterClockJump(keep, bases, replica.nowMs())?.atMs,
     };
   }
 
@@ -215,10 +215,10 @@ export class BucketLeaderWork {
   }
 
   /** Passes on what the members' readers have found. @returns The voters' `--backup-keep-ms`. */
-  async #askMembers(): Promise<KeepFacts["voters"]> {
+  async #askMembers(): Promise<RetentionFacts["voters"]> {
     const { replica, peers, report, signal } = this.#parts;
     const { id, configuration } = replica.status();
-    const ask = async (member: Member): Promise<KeepFacts["voters"][number]> => {
+    const ask = async (member: Member): Promise<RetentionFacts["voters"][number]> => {
       const { rpcAddr } = replica.addresses.current(member);
       // A member that is down has a finding of its own.
       const answer =
@@ -290,7 +290,7 @@ export class BucketLeaderWork {
     }
     // If the objects are those of a later leader, none of these entries can be committed.
     if (!hasNotes) await change(this.#parts, { type: "forked" });
-    await this.#strangers.note(await survey({ ...this.#parts, journal, offloading }), ahead);
+    await this.#strangers.note(await scanBucket({ ...this.#parts, journal, offloading }), ahead);
     return true;
   }
 

@@ -19,7 +19,7 @@ import type { TermParts } from "./term.js";
 import { readRange } from "./verifying.js";
 
 /** An object of an earlier term that no state of this history names. */
-export interface Leftover extends NamedObject {
+export interface Orphan extends NamedObject {
   /** True if its mark shows that this history wrote it. */
   readonly isOwn: boolean;
   /** The named and the retired objects of its segment that may have the same contents. */
@@ -31,14 +31,14 @@ export interface Leftover extends NamedObject {
  * - `early`: the backup still reaches back into its term.
  * - `unknown`: nothing proves that this history wrote it.
  */
-export type Fate = "spare" | "early" | "unknown" | "due";
+export type OrphanStatus = "spare" | "early" | "unknown" | "due";
 
 /** @param known The named and the retired objects. */
-export function withTwins(
-  found: readonly Pick<Leftover, "name" | "isOwn">[],
+export function withDuplicates(
+  found: readonly Pick<Orphan, "name" | "isOwn">[],
   known: Iterable<string>,
   inventory: Inventory,
-): Leftover[] {
+): Orphan[] {
   const bySegment = new Map(found.map(({ name }) => [pathOf(name), [] as string[]]));
   if (found.length > 0) for (const name of known) bySegment.get(pathOf(name))?.push(name);
   return found.map(({ name, isOwn }) => {
@@ -58,11 +58,11 @@ function pathOf(name: string): string | undefined {
  * @param sweep No restore starts before `floor`. The retired objects in `due` are about to go.
  * @throws BucketError
  */
-export async function fateOf(
+export async function orphanStatusOf(
   parts: TermParts,
-  leftover: Leftover,
+  leftover: Orphan,
   sweep: { readonly floor: number; readonly due: ReadonlySet<string> },
-): Promise<Fate> {
+): Promise<OrphanStatus> {
   const { name, isOwn, twins } = leftover;
   if (twins.some((twin) => isRetryOf(name, twin))) return "due";
   const id = segmentOfObject(name);

@@ -26,7 +26,7 @@ import type { CompressBlock } from "../../storage/commit-log/compressed-file.js"
 import { bytesIn } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import type { PeerCalls } from "../peer-calls.js";
-import { BucketAccess } from "./bucket-access.js";
+import { BucketClient } from "./bucket-access.js";
 import { bucketTask } from "./bucket-task.js";
 import { EvictedFiles } from "./evicted-files.js";
 import type { BucketFacts } from "./facts.js";
@@ -59,7 +59,7 @@ export class NodeBucket {
   /** Where the commit logs read evicted segments. */
   readonly reads: ObjectReads | undefined;
   readonly #parts: NodeBucketParts;
-  readonly #access: BucketAccess | undefined;
+  readonly #access: BucketClient | undefined;
   readonly #stopping = new AbortController();
   #replica: Replica | undefined;
   readonly #failedReads = new FailedReads();
@@ -74,7 +74,7 @@ export class NodeBucket {
     const { bucket } = parts;
     if (bucket === undefined) return;
     const clusterId = (): string => this.#opened.state.clusterId;
-    const access = new BucketAccess({ ...parts, bucket, clusterId });
+    const access = new BucketClient({ ...parts, bucket, clusterId });
     this.#access = access;
     this.reads = new ObjectReads({
       ...parts,
@@ -157,7 +157,7 @@ export class NodeBucket {
   }
 
   /** Tries each kind of call: at the start, and after a failure that no other call clears. */
-  async #probe(access: BucketAccess): Promise<void> {
+  async #probe(access: BucketClient): Promise<void> {
     const { limits } = this.#parts;
     if (this.#opened.state.clusterId === "" || this.#told === "differs") return;
     // The right to delete may be withheld on purpose, so those tries get rarer.
@@ -171,7 +171,7 @@ export class NodeBucket {
 
   /** Reads from the object of an evicted segment, or from a former cluster's. */
   async #get(
-    access: BucketAccess,
+    access: BucketClient,
     name: string,
     range: ByteRange,
     signal: AbortSignal,

@@ -19,10 +19,10 @@ import type { StoredSegment } from "../../storage/commit-log/segment-ref.js";
 import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { keyWidthOf } from "../../storage/keys/key-width.js";
-import { Dates } from "../cleaning/dates.js";
+import { Deadlines } from "../cleaning/dates.js";
 import { change, pause } from "./term.js";
 import type { TermParts } from "./term.js";
-import { Turns } from "./turns.js";
+import { RoundRobin } from "./turns.js";
 import { verify } from "./verifying.js";
 import type { Verdict } from "./verifying.js";
 
@@ -47,13 +47,13 @@ export class Offloading {
   /** The logs whose last object couldn't be read before its eviction. */
   readonly #unreadableLogs = new Set<number | undefined>();
   readonly #parts: OffloadingParts;
-  readonly #dates: Dates;
-  readonly #uploads = new Turns<SegmentRef>(segmentPath);
-  readonly #evictions = new Turns<number>((log) => log);
+  readonly #dates: Deadlines;
+  readonly #uploads = new RoundRobin<SegmentRef>(segmentPath);
+  readonly #evictions = new RoundRobin<number>((log) => log);
 
   constructor(parts: OffloadingParts) {
     this.#parts = parts;
-    this.#dates = new Dates(() => parts.replica.nowMs());
+    this.#dates = new Deadlines(() => parts.replica.nowMs());
   }
 
   /**

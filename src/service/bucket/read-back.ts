@@ -15,16 +15,16 @@ import { bytesIn } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import { lacksBase } from "./bases.js";
 import type { NamedObject } from "./bucket-access.js";
-import type { Healing } from "./healing.js";
+import type { ObjectRepair } from "./healing.js";
 import { floorOf, storedSegments } from "./survey.js";
-import type { Survey } from "./survey.js";
+import type { BucketScan } from "./survey.js";
 import { stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
 import { readRange, verify } from "./verifying.js";
 import type { Verdict } from "./verifying.js";
 
 export interface ReadBackParts extends TermParts {
-  readonly healing: Pick<Healing, "judge" | "lost" | "noteRetiredLosses">;
+  readonly healing: Pick<ObjectRepair, "judge" | "lost" | "noteRetiredLosses">;
 }
 
 /** The first reads don't wait, so that a small backup is checked at once. */
@@ -53,7 +53,7 @@ export class ReadBack {
   }
 
   /** Begins a read-back with this listing, if one is due. */
-  async afterSurvey({ beganMs, index }: Survey): Promise<void> {
+  async afterSurvey({ beganMs, index }: BucketScan): Promise<void> {
     const { notes, limits } = this.#parts;
     const { reading, read } = notes.now;
     const { bases, sources } = stateOf(this.#parts);

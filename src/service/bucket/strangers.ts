@@ -3,13 +3,13 @@
  * log names them for an operator, who alone may delete them.
  */
 import { basePartOf, journalRangeOf } from "../../storage/bucket/objects.js";
-import type { Survey } from "./survey.js";
+import type { BucketScan } from "./survey.js";
 import type { TermParts } from "./term.js";
 
 const loggedMax = 1000;
 const examplesMax = 3;
 
-export class Strangers {
+export class ForeignObjects {
   /** This term's last listing: the last entry before it, and its end by the monotonic clock. */
   listed = { index: 0, atMs: -Infinity };
   /** How far another history's journal and bases reach. Only a later base is safe from them. */
@@ -22,7 +22,7 @@ export class Strangers {
   }
 
   /** @param ahead The object that shows a fork, if there is one. */
-  async note({ index, foreign: found, leftovers }: Survey, ahead?: string): Promise<void> {
+  async note({ index, foreign: found, leftovers }: BucketScan, ahead?: string): Promise<void> {
     const { notes, clock, logger } = this.#parts;
     const foreign = ahead === undefined ? found : [...new Set([ahead, ...found])];
     const unknown = leftovers.flatMap(({ name, isOwn, twins }) =>

@@ -14,15 +14,15 @@ import type { BaseRow, BucketState } from "../../storage/checkpoint/checkpoint.j
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import type { Journal } from "./journal.js";
-import { withTwins } from "./leftovers.js";
-import type { Leftover } from "./leftovers.js";
+import { withDuplicates } from "./leftovers.js";
+import type { Orphan } from "./leftovers.js";
 import { isOwnMarker } from "./markers.js";
 import type { Offloading } from "./offloading.js";
 import { change, stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
 import { inForeignBases } from "./unrecorded-bases.js";
 
-export interface SurveyParts extends TermParts {
+export interface BucketScanParts extends TermParts {
   readonly offloading: Pick<Offloading, "underWay" | "unusedAfter">;
   readonly journal: Pick<Journal, "index" | "isForeign">;
 }
@@ -33,11 +33,11 @@ interface Unneeded {
   readonly needless: string[];
   /** Objects of a second history. */
   readonly foreign: string[];
-  readonly leftovers: Pick<Leftover, "name" | "isOwn">[];
+  readonly leftovers: Pick<Orphan, "name" | "isOwn">[];
 }
 
-export interface Survey extends Unneeded {
-  readonly leftovers: Leftover[];
+export interface BucketScan extends Unneeded {
+  readonly leftovers: Orphan[];
   /** Objects that stay because the journal names them, although no state does. */
   readonly unused: readonly string[];
   /** The cluster's time and its last entry, before the first request. */
@@ -67,7 +67,7 @@ export function storedSegments(logs: CommitLogs): Map<string, SegmentRef> {
 }
 
 /** No base may be under way meanwhile. @throws BucketError, ProglogError */
-export async function survey(parts: SurveyParts): Promise<Survey> {
+export async function scanBucket(parts: BucketScanParts): Promise<BucketScan> {
   const { replica, access, offloading, journal, signal } = parts;
   signal.throwIfAborted();
   const began = { beganMs: replica.nowMs(), index: replica.appliedIndex };
@@ -108,7 +108,7 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
   ]);
   const unnamed = settled.filter((name) => !known.has(name));
   const unrecorded = sortOut(parts, unnamed, found);
-  const leftovers = withTwins(found.leftovers, known, inventory);
+  const leftovers = withDuplicates(found.leftovers, known, inventory);
   const plan = planRestore(inventory, wanted);
   // The journal is about to fill the later ones.
   const holes = plan.holes.filter(({ first }) => first <= wanted.lastIndex);
@@ -121,7 +121,7 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
 }
 
 /** @returns The objects of the bases whose names don't show who wrote them. */
-function sortOut(parts: SurveyParts, names: readonly string[], found: Unneeded): string[] {
+function sortOut(parts: BucketScanParts, names: readonly string[], found: Unneeded): string[] {
   const unrecorded: string[] = [];
   const { replica, notes, term } = parts;
   const state = stateOf(parts);

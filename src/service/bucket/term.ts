@@ -9,13 +9,13 @@ import type { BucketChange } from "../../machine/bucket-table.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Replica } from "../../replica/replica.js";
 import type { BucketState } from "../../storage/checkpoint/checkpoint.js";
-import type { BucketAccess } from "./bucket-access.js";
+import type { BucketClient } from "./bucket-access.js";
 import type { BucketLimits } from "./limits.js";
 import type { Notes } from "./notes.js";
 
 export interface TermParts {
   readonly replica: Replica;
-  readonly access: BucketAccess;
+  readonly access: BucketClient;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;

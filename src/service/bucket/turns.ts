@@ -4,7 +4,7 @@
  */
 const failuresMax = 3;
 
-export class Turns<Item> {
+export class RoundRobin<Item> {
   readonly #keyOf: (item: Item) => string | number;
   /** The items whose last try has failed. The latest failure is last. */
   readonly #failed = new Set<string | number>();

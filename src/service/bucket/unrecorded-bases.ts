@@ -9,7 +9,7 @@ import type { BaseId } from "../../storage/bucket/objects.js";
 import { partNamesOf } from "../../storage/bucket/restore-plan.js";
 import type { Inventory } from "../../storage/bucket/restore-plan.js";
 import { markOfBase, originOfMark } from "../../storage/bucket/writers.js";
-import type { Mark, Origin } from "../../storage/bucket/writers.js";
+import type { Origin, WriterMark } from "../../storage/bucket/writers.js";
 import { CheckpointReader } from "../../storage/checkpoint/checkpoint-text.js";
 import { DamageError, NewerFormatError } from "../../storage/damage.js";
 import type { TermParts } from "./term.js";
@@ -64,7 +64,7 @@ async function readOrigin(parts: TermParts, base: BaseId, inventory: Inventory):
   }
 }
 
-function* markIn(text: Buffer): Steps<Mark | undefined> {
+function* markIn(text: Buffer): Steps<WriterMark | undefined> {
   const reader = new CheckpointReader();
   try {
     for (const _ of reader.add(text)) yield 128;

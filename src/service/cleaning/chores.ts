@@ -10,7 +10,7 @@ import type { Clock, Timer } from "../../common/clock.js";
 import { Semaphore } from "../../common/semaphore.js";
 import type { Task } from "../../replica/background.js";
 
-export interface ChoresParts {
+export interface LogSchedulerParts {
   readonly clock: Clock;
   /** Aborts when the term ends. */
   readonly signal: AbortSignal;
@@ -23,7 +23,7 @@ export interface ChoresParts {
   readonly task: Task;
 }
 
-interface Chore {
+interface LogTask {
   /** By the monotonic clock. */
   dueMs: number;
   timer: Timer | undefined;
@@ -40,14 +40,14 @@ const waitMsMax = 5 * 60_000;
 const groupPlaces = { placesMax: 2, waitingMax: Infinity };
 const retry = { firstMs: 500, maxMs: 30_000 };
 
-export class Chores {
-  readonly #parts: ChoresParts;
-  readonly #chores = new Map<number, Chore>();
+export class LogScheduler {
+  readonly #parts: LogSchedulerParts;
+  readonly #chores = new Map<number, LogTask>();
   readonly #places: Semaphore;
   /** The groups with active chores, and how many each has. */
   readonly #groups = new Map<number, { readonly places: Semaphore; count: number }>();
 
-  constructor(parts: ChoresParts) {
+  constructor(parts: LogSchedulerParts) {
     this.#parts = parts;
     this.#places = new Semaphore({ placesMax: parts.concurrency, waitingMax: Infinity });
     parts.signal.addEventListener("abort", () => {
@@ -82,7 +82,7 @@ export class Chores {
     if (!chore.isActive) this.#wait(log, chore);
   }
 
-  #wait(log: number, chore: Chore): void {
+  #wait(log: number, chore: LogTask): void {
     const { clock, signal } = this.#parts;
     chore.timer?.cancel();
     if (signal.aborted) return;
@@ -93,7 +93,7 @@ export class Chores {
     });
   }
 
-  async #runInTurn(log: number, chore: Chore): Promise<void> {
+  async #runInTurn(log: number, chore: LogTask): Promise<void> {
     const id = this.#parts.groupOf?.(log) ?? log;
     const group = this.#groups.get(id) ?? { places: new Semaphore(groupPlaces), count: 0 };
     this.#groups.set(id, group);
@@ -106,7 +106,7 @@ export class Chores {
   }
 
   /** Never rejects. */
-  async #run(log: number, chore: Chore): Promise<void> {
+  async #run(log: number, chore: LogTask): Promise<void> {
     const { clock, signal, run, task } = this.#parts;
     chore.dueMs = Infinity;
     chore.waitsSinceMs = undefined;

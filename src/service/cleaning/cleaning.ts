@@ -20,7 +20,7 @@ import { requireKeys } from "../records/key-guard.js";
 import { invalid, isOffset } from "../records/log-handle.js";
 import { waitForCall } from "../waiting.js";
 import { bytesBetween, Compactor } from "./compactor.js";
-import { Dates } from "./dates.js";
+import { Deadlines } from "./dates.js";
 import { Eraser } from "./eraser.js";
 import { cursorsBefore, describeErasures, erasingFacts } from "./erasure-states.js";
 import type { ErasingFacts, LeaderView } from "./erasure-states.js";
@@ -82,7 +82,7 @@ export class Cleaning {
   #start(signal: AbortSignal): void {
     const { replica, logger } = this.#parts;
     const { cleaning, logTable } = replica.state;
-    const dates = new Dates(() => replica.nowMs());
+    const dates = new Deadlines(() => replica.nowMs());
     const rewriter = new Rewriter({ ...this.#parts, signal });
     const partsFor = (name: string, { isByLog = true } = {}) => {
       const onFailure = ({ message: error }: Error, part: unknown): void => {

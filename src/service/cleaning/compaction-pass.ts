@@ -25,16 +25,16 @@ import type { RemovalSettings } from "../../machine/cleaning-table.js";
 import type { Replica } from "../../replica/replica.js";
 import type { CompactionRow } from "../../storage/checkpoint/rows.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
-import type { Dates } from "./dates.js";
+import type { Deadlines } from "./dates.js";
 import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
-import { OffsetMarks } from "./offset-marks.js";
+import { OffsetBitmap } from "./offset-marks.js";
 import { SettingsChanged } from "./rewriter.js";
 import type { Rewriter, Verdict } from "./rewriter.js";
 
 export interface PassParts {
   readonly replica: Replica;
   readonly rewriter: Rewriter;
-  readonly dates: Dates;
+  readonly dates: Deadlines;
   /** For the keys and the marks of one pass. */
   readonly memoryBytes: number;
 }
@@ -87,7 +87,7 @@ export class CompactionPass {
   readonly #expired: CompactionRow["passes"];
   readonly #rule: TombstoneRule;
   /** The records that the keys of earlier rounds replace. */
-  readonly #replaced: OffsetMarks;
+  readonly #replaced: OffsetBitmap;
   readonly #lastOffset: number;
   /** The lowest tombstone that stays, and the highest one that could go later. */
   readonly #kept = { lowest: Infinity, highest: -1 };
@@ -101,7 +101,7 @@ export class CompactionPass {
     this.#settings = cleaning.settingsOf(log);
     this.#expired = expiredPasses(parts, log);
     this.#rule = tombstoneRuleOf(configOf(parts.replica, log));
-    this.#replaced = new OffsetMarks(parts.memoryBytes * marksShare);
+    this.#replaced = new OffsetBitmap(parts.memoryBytes * marksShare);
     this.#lastOffset = logs.boundsOf(log).endOffset - 1;
     this.reached = this.#row.offset;
   }

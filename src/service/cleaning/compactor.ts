@@ -23,7 +23,7 @@ import type { Clock } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Task } from "../../replica/background.js";
 import type { Replica } from "../../replica/replica.js";
-import { Chores } from "./chores.js";
+import { LogScheduler } from "./chores.js";
 import { CompactionPass, configOf, expiredPasses } from "./compaction-pass.js";
 import type { PassParts } from "./compaction-pass.js";
 import { SettingsChanged } from "./rewriter.js";
@@ -71,7 +71,7 @@ export function bytesBetween({ logs }: Replica, log: number, from: number, to: n
 
 export class Compactor {
   readonly #parts: CompactorParts;
-  readonly #chores: Chores;
+  readonly #chores: LogScheduler;
   /** Ends the watching of each compacted log. */
   readonly #watched = new Map<number, () => void>();
   readonly #goals = new Map<number, Goal>();
@@ -82,7 +82,7 @@ export class Compactor {
 
   constructor(parts: CompactorParts) {
     this.#parts = { ...parts, memoryBytes: parts.memoryBytes / passesMax };
-    this.#chores = new Chores({
+    this.#chores = new LogScheduler({
       ...parts,
       concurrency: passesMax,
       run: async (log) => this.#check(log),

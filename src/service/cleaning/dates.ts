@@ -8,7 +8,7 @@
 const waveCount = 24;
 const futureCountMax = 100_000;
 
-export class Dates {
+export class Deadlines {
   readonly nowMs: () => number;
   /** When this leader first saw each stored time that was still to come. */
   readonly #future = new Map<number, number>();

@@ -40,7 +40,7 @@ export function isEventBefore(erasure: ErasureRow, records: Buffer, position: nu
  *
  * @param keyAt The keys of tombstones in this log, by offset.
  */
-export async function namesakesIn(
+export async function collidingKeysIn(
   replica: Replica,
   log: number,
   keyAt: ReadonlyMap<number, string>,

@@ -28,9 +28,9 @@ import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { isDamage } from "../../storage/damage.js";
 import { keepsKeys } from "../records/key-guard.js";
-import { Chores } from "./chores.js";
+import { LogScheduler } from "./chores.js";
 import type { PassParts } from "./compaction-pass.js";
-import { isEventBefore, jobNameAt, namesakesIn, sharedWith } from "./erased-events.js";
+import { collidingKeysIn, isEventBefore, jobNameAt, sharedWith } from "./erased-events.js";
 import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
 import { SettingsChanged } from "./rewriter.js";
 import type { Choice, Verdict } from "./rewriter.js";
@@ -75,7 +75,7 @@ interface Pass {
 
 export class Eraser {
   readonly #parts: EraserParts;
-  readonly #chores: Chores;
+  readonly #chores: LogScheduler;
   /** A plan can hold a whole segment in memory. */
   readonly #planning = new Semaphore({ placesMax: 2, waitingMax: passesMax });
   /** For each log: what passes in close succession have rewritten, and when the last one ended. */
@@ -85,7 +85,7 @@ export class Eraser {
 
   constructor(parts: EraserParts) {
     this.#parts = parts;
-    this.#chores = new Chores({
+    this.#chores = new LogScheduler({
       ...parts,
       concurrency: passesMax,
       groupOf: (log) => parts.replica.state.logTable.firstPartitionOf(log),
@@ -178,7 +178,11 @@ export class Eraser {
     for (let from = 0; from < Infinity;) {
       const wanted = await this.#readTombstones(pass, offsets);
       if (wanted.offsets.length === 0) return;
-      const choice = this.#choiceFor(log, wanted, await namesakesIn(replica, log, wanted.keyAt));
+      const choice = this.#choiceFor(
+        log,
+        wanted,
+        await collidingKeysIn(replica, log, wanted.keyAt),
+      );
       const failed = await this.#rewrite(pass, await this.#placesOf(log, wanted), choice, from);
       offsets = failed ? await this.#unaffectedBy(failed, wanted) : wanted.offsets;
       from = failed?.endOffset ?? Infinity;
@@ -299,7 +303,7 @@ export class Eraser {
   }
 
   /** The ranges of offsets that may have records of the keys, by their start. */
-  async #placesOf(log: number, { offsets, rawKeys }: Wanted): Promise<Place[]> {
+  async #placesOf(log: number, { offsets, rawKeys }: Wanted): Promise<OffsetRange[]> {
     const { replica } = this.#parts;
     const { logs } = replica;
     const end = present(offsets.at(-1), "a pass serves an erasure");
@@ -307,7 +311,7 @@ export class Eraser {
     const index = await replica.keys.open(log);
     await index.reach(end);
     /** One record in each segment, by where the segment ends. */
-    const found = new Map<number, Place>();
+    const found = new Map<number, OffsetRange>();
     for (const [rawKey, to] of rawKeys) {
       for (let from = logs.boundsOf(log).startOffset; from < to;) {
         const offset = await index.firstFrom(rawKey, from);
@@ -353,7 +357,11 @@ export class Eraser {
    * The tombstones that may go while those at a place stay: the earlier ones, and each later one
    * that is the first record of its key from that place on.
    */
-  async #passing(pass: Pass, offsets: readonly number[], { from, to }: Place): Promise<number[]> {
+  async #passing(
+    pass: Pass,
+    offsets: readonly number[],
+    { from, to }: OffsetRange,
+  ): Promise<number[]> {
     const earlier = offsets.filter((offset) => offset < from);
     const later = offsets.filter((offset) => offset >= to);
     if (later.length === 0) return earlier;
@@ -368,7 +376,7 @@ export class Eraser {
    */
   async #rewrite(
     pass: Pass,
-    places: readonly Place[],
+    places: readonly OffsetRange[],
     choice: Choice,
     start: number,
   ): Promise<SegmentRef | undefined> {
@@ -400,7 +408,7 @@ export class Eraser {
   }
 }
 
-interface Place {
+interface OffsetRange {
   readonly from: number;
   readonly to: number;
 }

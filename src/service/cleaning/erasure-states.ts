@@ -8,7 +8,7 @@ import type { Erasure } from "../../common/api/removal.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import { lostButInBackup } from "../bucket/last-copies.js";
-import type { Dates } from "./dates.js";
+import type { Deadlines } from "./dates.js";
 import type { Eraser } from "./eraser.js";
 import type { WipeCoordinator } from "./wipe-coordinator.js";
 
@@ -19,7 +19,7 @@ const cursorNamesMax = 10;
 export interface LeaderView {
   readonly eraser: Eraser;
   readonly wipes: WipeCoordinator;
-  readonly dates: Dates;
+  readonly dates: Deadlines;
 }
 
 /** The erasures of a log that aren't done. */

@@ -5,7 +5,7 @@
 const pageBytes = 4096;
 const pageOffsets = 8 * pageBytes;
 
-export class OffsetMarks {
+export class OffsetBitmap {
   /** True once an offset has been left out for lack of memory. */
   isFull = false;
   readonly #pages = new Map<number, Uint8Array>();

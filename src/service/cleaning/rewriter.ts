@@ -21,7 +21,7 @@ import type { Replica } from "../../replica/replica.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
 import { segmentId } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { spanMax, SurvivorFrames } from "../../storage/commit-log/survivors.js";
+import { CompactedFrames, spanMax } from "../../storage/commit-log/survivors.js";
 import { isDamage } from "../../storage/damage.js";
 import type { Offloading } from "../bucket/offloading.js";
 
@@ -225,7 +225,7 @@ export class Rewriter {
     const runs: number[] = [];
     let [runEnd, jobChanges, isWhole] = [baseOffset, 0, true];
     let purgedOffset: number | undefined;
-    const frames = new SurvivorFrames(
+    const frames = new CompactedFrames(
       segmentId(log, baseOffset, generation),
       (offset, records, at) => {
         const verdict = judge(offset, records, at);

@@ -10,7 +10,7 @@ import type { Clock } from "../../common/clock.js";
 import type { Member } from "../../raft/index.js";
 import type { Task } from "../../replica/background.js";
 import type { PeerCalls } from "../peer-calls.js";
-import { Chores } from "./chores.js";
+import { LogScheduler } from "./chores.js";
 import type { PassParts } from "./compaction-pass.js";
 
 export interface WipeCoordinatorParts extends Omit<PassParts, "memoryBytes"> {
@@ -43,7 +43,7 @@ export class WipeCoordinator {
   /** The members that haven't finished the last wipe, each with the reason. */
   laggards: readonly string[] = [];
   readonly #parts: WipeCoordinatorParts;
-  readonly #chores: Chores;
+  readonly #chores: LogScheduler;
   #hurriedUntilMs = -Infinity;
   /** When the last wipe began, or else the term. */
   #wipedMs: number;
@@ -53,7 +53,7 @@ export class WipeCoordinator {
   constructor(parts: WipeCoordinatorParts) {
     this.#parts = parts;
     this.#wipedMs = parts.clock.now();
-    this.#chores = new Chores({ ...parts, concurrency: 1, run: async () => this.#check() });
+    this.#chores = new LogScheduler({ ...parts, concurrency: 1, run: async () => this.#check() });
   }
 
   /** Call this at the start, and when something was removed. */

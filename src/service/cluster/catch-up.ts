@@ -8,7 +8,7 @@
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Replica } from "../../replica/replica.js";
-import type { Shortage } from "../../replica/snapshot/snapshot-receiving.js";
+import type { DiskSpaceError } from "../../replica/snapshot/snapshot-receiving.js";
 import { waitForCall } from "../waiting.js";
 
 /** A leader has caught up if fewer committed entries than this wait to be applied. */
@@ -27,7 +27,7 @@ export interface CatchUpParts {
   /** Waits until this node has everything that was acknowledged before the call. */
   readonly confirm: () => Promise<void>;
   /** Set while the snapshot that this node needs doesn't fit on its disk. */
-  readonly shortage?: () => Shortage | undefined;
+  readonly shortage?: () => DiskSpaceError | undefined;
 }
 
 export class CatchUp {

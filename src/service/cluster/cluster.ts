@@ -15,7 +15,7 @@ import type { Tags } from "../../common/tags.js";
 import type { ConfigurationChange, Member } from "../../raft/index.js";
 import { refusalError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import type { Introduction, Transport } from "../../replica/transport.js";
+import type { NodeInfo, Transport } from "../../replica/transport.js";
 import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type {
   ClusterChanges,
@@ -31,7 +31,7 @@ import type {
   NodeIdentity,
   Readiness,
 } from "../api.js";
-import { Explaining } from "../explain/gather.js";
+import { Explainer } from "../explain/gather.js";
 import type { ExplainingParts } from "../explain/gather.js";
 import type { Explanation } from "../explain/types.js";
 import { leaderHint, noLeaderError } from "../leader.js";
@@ -49,7 +49,7 @@ export interface ClusterParts {
   readonly transport: Transport;
   readonly clock: Clock;
   /** This node, with the addresses that it advertises. */
-  readonly self: Introduction;
+  readonly self: NodeInfo;
   readonly clusterId: () => string | null;
   /** Answers another new node. Returns undefined unless this node may still form a cluster. */
   readonly hearForming: (request: FormRequest) => Promise<FormAnswer> | undefined;
@@ -67,7 +67,7 @@ const changeRetryMs = 50;
 export class Cluster implements ClusterService, ClusterChanges {
   readonly formerMembers: FormerMembers;
   readonly #parts: ClusterParts;
-  readonly #explaining: Explaining;
+  readonly #explaining: Explainer;
   readonly #departures: Departures;
   readonly #leaderStatus: LeaderStatus;
   /** The promotion of a learner that is under way because all voters are stopping. */
@@ -79,7 +79,7 @@ export class Cluster implements ClusterService, ClusterChanges {
     this.#departures = new Departures(clock);
     this.#leaderStatus = new LeaderStatus(peers, clock);
     this.formerMembers = new FormerMembers(clock, () => replica.state.restored?.recoveredFrom);
-    this.#explaining = new Explaining({
+    this.#explaining = new Explainer({
       replica,
       clock,
       peers,
@@ -287,7 +287,7 @@ export class Cluster implements ClusterService, ClusterChanges {
    *
    * @throws ProglogError unsafe-change
    */
-  #refuseOld({ name, format = 1 }: Introduction): void {
+  #refuseOld({ name, format = 1 }: NodeInfo): void {
     const { replica } = this.#parts;
     if (format < replica.formats.needed) {
       const needed = `disk format ${String(replica.formats.needed)}, which this cluster uses`;

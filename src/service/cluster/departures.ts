@@ -30,7 +30,7 @@ interface Departure {
   readonly untilMs: number;
 }
 
-interface Stayer {
+interface RemainingMember {
   readonly id: string;
   readonly alive: boolean;
 }
@@ -102,7 +102,7 @@ export class Departures {
    *
    * @throws ProglogError unsafe-change if there are none.
    */
-  stayers<M extends Stayer>(members: readonly M[]): readonly M[] {
+  stayers<M extends RemainingMember>(members: readonly M[]): readonly M[] {
     const staying = members.filter(({ id, alive }) => alive && !this.isLeaving(id));
     if (staying.length > 0) return staying;
     const detail = "All members that can be reached are stopping, so all of them stay members.";

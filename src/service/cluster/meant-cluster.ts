@@ -13,7 +13,7 @@ import type { NodeIdentity } from "../api.js";
  *
  * @throws ProglogError `wrong-cluster`; `unavailable` if this node doesn't belong to a cluster yet.
  */
-export function checkMeantCluster(named: string, { clusterId, member }: NodeIdentity): void {
+export function checkClusterId(named: string, { clusterId, member }: NodeIdentity): void {
   const callerClusterId = named.slice(0, 64);
   if (clusterId === callerClusterId) return;
   const meant = `the call is for cluster ${callerClusterId}`;

@@ -23,7 +23,7 @@ export interface VoterState {
 }
 
 /** A refusal, as this node saw it. */
-export interface NotedRefusal {
+export interface RecordedRefusal {
   readonly candidateId: NodeId;
   readonly voterId: NodeId;
   readonly preVote: boolean;
@@ -35,11 +35,11 @@ export interface NotedRefusal {
   readonly atMs: number;
 }
 
-export class VoteNotes {
+export class VoteRefusals {
   readonly #clock: Clock;
   readonly #requests = new Map<NodeId, VoteRequest>();
   /** By candidate, voter and kind; oldest first. */
-  readonly #refusals = new Map<string, NotedRefusal>();
+  readonly #refusals = new Map<string, RecordedRefusal>();
   #voter: (() => VoterState) | undefined;
 
   constructor(clock: Clock) {
@@ -52,7 +52,7 @@ export class VoteNotes {
   }
 
   /** The refusals of the last minute, the latest first. */
-  get refusals(): readonly NotedRefusal[] {
+  get refusals(): readonly RecordedRefusal[] {
     const sinceMs = this.#clock.now() - refusalMsMax;
     return [...this.#refusals.values()].filter(({ atMs }) => atMs >= sinceMs).reverse();
   }
@@ -102,7 +102,7 @@ export class VoteNotes {
     this.#note({ candidateId, voterId, preVote, term: request.term, reason });
   }
 
-  #note(refusal: Omit<NotedRefusal, "count" | "atMs">): void {
+  #note(refusal: Omit<RecordedRefusal, "count" | "atMs">): void {
     const { candidateId, voterId, preVote } = refusal;
     const key = `${candidateId} ${voterId} ${String(preVote)}`;
     const before = this.#refusals.get(key);

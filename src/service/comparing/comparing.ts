@@ -20,14 +20,14 @@ import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { CatchUp } from "../cluster/catch-up.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { waitFor } from "../waiting.js";
-import { differing, isMajority, outvotedIn, sidesOf } from "./difference.js";
+import { differing, groupByAgreement, isMajority, outvotedIn } from "./difference.js";
 import type { Difference } from "./difference.js";
 import { saveOutvoted } from "./outvoted-file.js";
 import type { OwnDirectory } from "./outvoted-file.js";
-import { membersOf, survey } from "./survey.js";
-import type { Answered, Survey } from "./survey.js";
+import { collectChecksums, membersOf } from "./survey.js";
+import type { ChecksumRound, MemberAnswer } from "./survey.js";
 
-export interface ComparingParts {
+export interface ConsistencyCheckParts {
   readonly replica: Replica;
   readonly catchUp: Pick<CatchUp, "isDone">;
   readonly peers: Pick<PeerCalls, "call">;
@@ -49,8 +49,8 @@ const handOverPauseMs = 100;
 const namedLogsMax = 5;
 const plainRequest = { index: 0, wantsTables: false, wantsLogs: false, isAlarm: false };
 
-export class Comparing {
-  readonly #parts: ComparingParts;
+export class ConsistencyCheck {
+  readonly #parts: ConsistencyCheckParts;
   readonly #task: Task;
   /** The difference for which this node has stopped serving. */
   #outvoted: Difference | undefined;
@@ -68,7 +68,7 @@ export class Comparing {
   #retry = { pauseMs: 0, atMs: -Infinity };
   #isHandingOver = false;
 
-  constructor(parts: ComparingParts) {
+  constructor(parts: ConsistencyCheckParts) {
     this.#parts = parts;
     this.#task = parts.replica.background.task({
       name: "comparing the members",
@@ -193,7 +193,10 @@ export class Comparing {
     const { replica, directory } = this.#parts;
     const alarmCount = this.#alarmCount;
     const lastIndex = (): number => replica.status().lastIndex;
-    const found = await survey({ ...this.#parts, ask: this.#ask, lastIndex }, this.#members());
+    const found = await collectChecksums(
+      { ...this.#parts, ask: this.#ask, lastIndex },
+      this.#members(),
+    );
     this.#parts.signal.throwIfAborted();
     if (found !== undefined) await this.#judge(found);
     if (this.#outvoted !== undefined && !this.#isSaved) {
@@ -209,15 +212,15 @@ export class Comparing {
   }
 
   /** True if this node took part, and the members that didn't can't change the verdict. */
-  #isConclusive({ answers }: Survey): boolean {
+  #isConclusive({ answers }: ChecksumRound): boolean {
     const { id: own, configuration } = this.#parts.replica.status();
-    const [largest = []] = sidesOf(answers);
+    const [largest = []] = groupByAgreement(answers);
     const isDecided =
       answers.length === this.#members().length || isMajority(largest, configuration);
     return isDecided && answers.some(({ id }) => id === own);
   }
 
-  async #judge({ index, answers }: Survey): Promise<void> {
+  async #judge({ index, answers }: ChecksumRound): Promise<void> {
     const { replica, logger } = this.#parts;
     const { id: own } = replica.status();
     const tookPart = ({ id }: { readonly id: string }): boolean =>
@@ -248,8 +251,8 @@ export class Comparing {
     void this.#ask(membersOf(unaware), { index, isAlarm: true });
   }
 
-  async #differenceIn({ index, answers }: Survey): Promise<Difference | undefined> {
-    const sides = sidesOf(answers);
+  async #differenceIn({ index, answers }: ChecksumRound): Promise<Difference | undefined> {
+    const sides = groupByAgreement(answers);
     if (sides.length < 2) return undefined;
     const tables = differing(answers.map((one) => one.tables));
     const logs = tables.includes("logs") ? await this.#differingLogs({ index, answers }) : [];
@@ -267,7 +270,7 @@ export class Comparing {
   }
 
   /** There may be many logs, so their checksums are sent only if some of them differ. */
-  async #differingLogs({ index, answers }: Survey): Promise<string[]> {
+  async #differingLogs({ index, answers }: ChecksumRound): Promise<string[]> {
     const { logTable } = this.#parts.replica.state;
     const detailed = await this.#ask(membersOf(answers), { index, wantsLogs: true });
     const logs = differing(detailed.map((one) => one.logs).filter((all) => "0" in all));
@@ -287,10 +290,10 @@ export class Comparing {
   readonly #ask = async (
     members: readonly Member[],
     wanted: Partial<StateRequest>,
-  ): Promise<Answered[]> => {
+  ): Promise<MemberAnswer[]> => {
     const { replica, peers } = this.#parts;
     const request = { ...plainRequest, ...wanted };
-    const ask = async (member: Member): Promise<Answered[]> => {
+    const ask = async (member: Member): Promise<MemberAnswer[]> => {
       const asking =
         member.id === replica.status().id
           ? this.#answer(request)

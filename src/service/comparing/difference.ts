@@ -9,7 +9,7 @@ import type { NamedMember } from "../../common/api/cluster-status.js";
 import type { Checksums } from "../../common/api/comparison.js";
 import { hasQuorum } from "../../raft/index.js";
 import type { Configuration } from "../../raft/index.js";
-import type { Answered } from "./survey.js";
+import type { MemberAnswer } from "./survey.js";
 
 export interface Difference {
   /** The entry after which the members were compared. */
@@ -23,10 +23,10 @@ export interface Difference {
 }
 
 /** Groups the members that agree, the largest group first. */
-export function sidesOf(answers: readonly Answered[]): Answered[][] {
-  const sides: Answered[][] = [];
+export function groupByAgreement(answers: readonly MemberAnswer[]): MemberAnswer[][] {
+  const sides: MemberAnswer[][] = [];
   for (const answer of answers) {
-    const agrees = ({ tables }: Answered): boolean =>
+    const agrees = ({ tables }: MemberAnswer): boolean =>
       differing([tables, answer.tables]).length === 0;
     const side = sides.find((others) => others.every(agrees));
     if (side === undefined) sides.push([answer]);
@@ -46,7 +46,7 @@ export function differing(all: readonly Checksums[]): string[] {
  * stop all voters, and the only voter could stop its only learner.
  */
 export function isMajority(
-  side: readonly Answered[],
+  side: readonly MemberAnswer[],
   { voters, learners }: Configuration,
 ): boolean {
   const counts = (id: string): boolean => side.some((one) => one.id === id && !one.isOutvoted);

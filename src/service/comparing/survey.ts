@@ -11,22 +11,25 @@ import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import type { Member } from "../../raft/index.js";
 
-export interface Answered extends StateAnswer {
+export interface MemberAnswer extends StateAnswer {
   readonly member: Member;
 }
 
-export interface SurveyParts {
+export interface ChecksumRoundParts {
   /** Leaves out the members that don't answer. */
-  readonly ask: (members: readonly Member[], request: Partial<StateRequest>) => Promise<Answered[]>;
+  readonly ask: (
+    members: readonly Member[],
+    request: Partial<StateRequest>,
+  ) => Promise<MemberAnswer[]>;
   readonly lastIndex: () => number;
   readonly clock: Clock;
   readonly signal: AbortSignal;
 }
 
-export interface Survey {
+export interface ChecksumRound {
   readonly index: number;
   /** Each has the checksums of its tables. */
-  readonly answers: readonly Answered[];
+  readonly answers: readonly MemberAnswer[];
 }
 
 const triesMax = 8;
@@ -39,10 +42,10 @@ const reachMs = 30_000;
 const workMs = 5 * 60_000;
 
 /** @returns undefined if fewer than two members have given their checksums. */
-export async function survey(
-  parts: SurveyParts,
+export async function collectChecksums(
+  parts: ChecksumRoundParts,
   all: readonly Member[],
-): Promise<Survey | undefined> {
+): Promise<ChecksumRound | undefined> {
   let members = all;
   let lead = 0;
   for (let tries = 0; tries < triesMax; tries += 1) {
@@ -63,10 +66,10 @@ export async function survey(
 }
 
 async function collect(
-  { ask, clock, signal }: SurveyParts,
+  { ask, clock, signal }: ChecksumRoundParts,
   all: readonly Member[],
   index: number,
-): Promise<Answered[]> {
+): Promise<MemberAnswer[]> {
   const startMs = clock.now();
   let progress = { index: 0, atMs: startMs };
   for (let members = all; ;) {
@@ -85,10 +88,10 @@ async function collect(
   }
 }
 
-export function membersOf(answers: readonly Answered[]): Member[] {
+export function membersOf(answers: readonly MemberAnswer[]): Member[] {
   return answers.map(({ member }) => member);
 }
 
-function furthestOf(answers: readonly Answered[]): number {
+function furthestOf(answers: readonly MemberAnswer[]): number {
   return Math.max(0, ...answers.map(({ appliedIndex }) => appliedIndex));
 }

@@ -18,7 +18,7 @@ import { cursorError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
-import { holdingPlace, leaderHint, noLeaderError, notApplied } from "../leader.js";
+import { holdingPermit, leaderHint, noLeaderError, notApplied } from "../leader.js";
 import { checkName } from "../logs/replicated-logs.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
@@ -233,7 +233,7 @@ export class Cursors implements CursorsService {
       throw new ProglogError("overloaded", `${detail} Delete some first.`, { retryable });
     }
     this.#creating.set(key, others + 1);
-    return holdingPlace(replica, this.#apply(change), () => {
+    return holdingPermit(replica, this.#apply(change), () => {
       const left = (this.#creating.get(key) ?? 0) - 1;
       if (left > 0) this.#creating.set(key, left);
       else this.#creating.delete(key);

@@ -15,7 +15,7 @@ import { cursorNameOf, groupOf } from "./group-names.js";
 export const bytesPerWeight = 512;
 
 /** The members of a group that has some. Those that are still joining may lack a seat. */
-export interface Attendance {
+export interface ActiveGroup {
   readonly isStable: boolean;
   readonly protocol: string;
   readonly seats: readonly {
@@ -29,10 +29,10 @@ export interface Attendance {
 }
 
 /** Who is in which group now. */
-export interface Attendances {
+export interface ActiveGroups {
   /** May include groups without members. */
   names(): Iterable<string>;
-  of(group: string): Attendance | undefined;
+  of(group: string): ActiveGroup | undefined;
   /** Only a coordinator has this. */
   usage?(): GroupUsage;
 }
@@ -51,7 +51,7 @@ interface GroupMembersParts {
 
 export class GroupMembers {
   /** The coordinator sets this while it works. A leader without a Kafka port has none. */
-  coordinator: Attendances | undefined;
+  coordinator: ActiveGroups | undefined;
   readonly #clock: Clock;
   #leadsSinceMs: number | undefined;
   readonly #replica: Replica;
@@ -68,7 +68,7 @@ export class GroupMembers {
   }
 
   /** Returns the members of all groups, as the leader knows them. Don't keep the result. */
-  attendances(): Attendances {
+  attendances(): ActiveGroups {
     if (this.coordinator !== undefined) return this.coordinator;
     // No member can reach this leader, so each one counts until its session would have ended.
     const nowMs = this.#clock.now();

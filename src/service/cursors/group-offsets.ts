@@ -12,7 +12,7 @@ import { isUnused } from "../../machine/cursor-table.js";
 import type { Commit, CommitFault, CursorChange } from "../../machine/cursor-table.js";
 import type { Replica } from "../../replica/replica.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
-import { holdingPlace, noLeaderError } from "../leader.js";
+import { holdingPermit, noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { GroupMembers, bytesPerWeight } from "./group-members.js";
 import { cursorNameOf, groupOf, isGroupName } from "./group-names.js";
@@ -42,7 +42,7 @@ export interface StoredOffset extends GroupOffset {
 /** Why an offset wasn't committed. */
 export type OffsetFault = CommitFault | "note-too-large" | "commit-too-large";
 
-export interface CommitTerms {
+export interface CommitOptions {
   /** False if the caller may only move cursors that a group has created. */
   readonly canMoveAny: boolean;
   /** Called right before the entry is proposed. It throws to refuse the commit. */
@@ -92,7 +92,7 @@ export class GroupOffsets {
   async commit(
     group: string,
     offsets: readonly GroupOffset[],
-    { canMoveAny, allow }: CommitTerms,
+    { canMoveAny, allow }: CommitOptions,
   ): Promise<(OffsetFault | undefined)[]> {
     const { replica, logs, cursorsMax } = this.#parts;
     if (!replica.isLeader) throw noLeaderError(replica);
@@ -117,7 +117,7 @@ export class GroupOffsets {
     const commit: Commit = { type: "commit", name, offsets: rows, canMoveAny, cursorsMax };
     const applying = replica.change("cursors", commit, rows.length + bytes / bytesPerWeight);
     this.#underWay.set(commit, applying);
-    const answer = await holdingPlace(replica, applying, () => this.#underWay.delete(commit));
+    const answer = await holdingPermit(replica, applying, () => this.#underWay.delete(commit));
     const applied = present(answer.faults, "a commit has an answer for each offset").values();
     return faults.map((fault) => fault ?? applied.next().value);
   }

@@ -22,7 +22,7 @@ import { noLeaderError } from "../leader.js";
 import type { Topics } from "../logs/topics.js";
 import { pageByName } from "../paging.js";
 import { assignedIn } from "./assignment.js";
-import type { Attendance } from "./group-members.js";
+import type { ActiveGroup } from "./group-members.js";
 import { checkGroupName, cursorNameOf, groupOf } from "./group-names.js";
 import type { GroupOffsets } from "./group-offsets.js";
 import { unreadAt } from "./unread.js";
@@ -35,7 +35,7 @@ const assignedItemsMax = 50_000;
 const cursorWork = 0.2;
 
 /** The logs that a caller may read. */
-export interface Sight {
+export interface VisibleLogs {
   readonly has: (log: string) => boolean;
   /** True if that is all logs. */
   readonly isWhole: boolean;
@@ -53,7 +53,7 @@ interface Known {
   /** All cursors with its name, even those of other readers. */
   readonly rows: readonly CursorRow[];
   /** Undefined if it has no members. */
-  readonly attendance: Attendance | undefined;
+  readonly attendance: ActiveGroup | undefined;
 }
 
 export class Groups {
@@ -64,7 +64,7 @@ export class Groups {
   }
 
   /** @throws ProglogError invalid-request, no-leader, no-quorum, unavailable */
-  async list(request: In<"listGroups">, sight: Sight): Promise<GroupsPage> {
+  async list(request: In<"listGroups">, sight: VisibleLogs): Promise<GroupsPage> {
     const { offsets } = this.#parts;
     const { log: wanted } = request;
     checkRange("limit", request.limit);
@@ -86,7 +86,7 @@ export class Groups {
   }
 
   /** @throws ProglogError unknown-cursor, and the errors of `list`. */
-  async find(name: string, sight: Sight): Promise<GroupDescription> {
+  async find(name: string, sight: VisibleLogs): Promise<GroupDescription> {
     checkGroupName(name);
     const { cursors } = this.#parts.replica.state;
     const only = { name: cursorNameOf(name) };
@@ -113,7 +113,7 @@ export class Groups {
   }
 
   /** Undefined if there is no such group, as far as this caller can see. */
-  #summaryOf({ name, rows, attendance }: Known, sight: Sight): GroupSummary | undefined {
+  #summaryOf({ name, rows, attendance }: Known, sight: VisibleLogs): GroupSummary | undefined {
     const { logs } = this.#parts.replica;
     const { logTable } = this.#parts.replica.state;
     const topicAt = ({ log }: CursorRow): string => topicOf(logTable.nameOf(log) ?? "");
@@ -143,7 +143,7 @@ export class Groups {
     return { name, state, memberCount: seats.length, lag, ...(deleted > 0 && { deleted }), topics };
   }
 
-  #partitionsOf(group: string, topic: string): Place[] {
+  #partitionsOf(group: string, topic: string): PartitionOffset[] {
     const { replica, topics } = this.#parts;
     const name = cursorNameOf(group);
     return (topics.get(topic)?.partitions ?? []).map((id, partition) => {
@@ -158,10 +158,10 @@ export class Groups {
   }
 }
 
-type Place = Omit<GroupPartition, "member">;
+type PartitionOffset = Omit<GroupPartition, "member">;
 
 /** The same rule as for Kafka's clients (kafka/groups/group.ts). */
-function isOpenTo({ seats }: Attendance, sight: Sight): boolean {
+function isOpenTo({ seats }: ActiveGroup, sight: VisibleLogs): boolean {
   return (
     sight.isWhole ||
     seats.every(({ profile }) => profile.topics?.every(sight.has) ?? !profile.isUnlimited)
@@ -173,8 +173,8 @@ function isOpenTo({ seats }: Attendance, sight: Sight): boolean {
  * most once, so the answer stays small whatever the members have assigned.
  */
 function membersOf(
-  attendance: Attendance | undefined,
-  places: readonly Place[],
+  attendance: ActiveGroup | undefined,
+  places: readonly PartitionOffset[],
 ): { readonly members: GroupMember[]; readonly owners: ReadonlyMap<string, string> } {
   const free = new Set(places.map(({ log }) => log));
   const owners = new Map<string, string>();

@@ -12,7 +12,7 @@ import { RateLimit } from "../../replica/rate-limit.js";
 import { noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { waitFor } from "../waiting.js";
-import { healFromKeptFiles } from "./kept-files.js";
+import { repairFromKeptFiles } from "./kept-files.js";
 import { DamageSearch } from "./search.js";
 import type { SearchOrder, SearchParts } from "./search.js";
 
@@ -45,7 +45,7 @@ export class Damage {
     this.#parts = parts;
     parts.replica.whileLeading((_, signal) => {
       signal.addEventListener("abort", () => this.#runs.forEach((run) => this.#forget(run)));
-      healFromKeptFiles(this.#searchParts(signal));
+      repairFromKeptFiles(this.#searchParts(signal));
     });
   }
 

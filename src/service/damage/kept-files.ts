@@ -8,12 +8,12 @@
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { storedSegments } from "../bucket/survey.js";
 import { Copies } from "./copies.js";
-import { remainsOf } from "./remains.js";
-import { replaceWith } from "./replacing.js";
+import { salvageSegment } from "./remains.js";
+import { replaceSegment } from "./replacing.js";
 import type { SearchParts } from "./search.js";
 
 /** Works until the signal aborts. Only format 5 has the notes, and the rewrite that this needs. */
-export function healFromKeptFiles(parts: SearchParts): void {
+export function repairFromKeptFiles(parts: SearchParts): void {
   const { replica, signal } = parts;
   let triedMs = replica.state.bucket.state?.sweptMs;
   let isBusy = false;
@@ -48,7 +48,7 @@ async function heal(parts: SearchParts, ref: SegmentRef): Promise<boolean> {
   const copies = new Copies(parts, ref);
   const starts = [undefined, ...parts.members()].map(async (member) => copies.file(member)(0, 1));
   if ((await Promise.all(starts)).every((start) => start === undefined)) return false;
-  const remains = await remainsOf(parts, ref);
+  const remains = await salvageSegment(parts, ref);
   if (remains === undefined || remains.gaps.length + remains.doubts.length > 0) return false;
-  return parts.replica.logs.holds(ref) && replaceWith(parts, remains);
+  return parts.replica.logs.holds(ref) && replaceSegment(parts, remains);
 }

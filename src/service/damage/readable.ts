@@ -8,7 +8,7 @@ import type { LostRange } from "../../common/api/damage.js";
 import type { Steps } from "../../common/work-budget.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { Piece } from "../../storage/commit-log/pieces/piece-table.js";
-import type { Stretch } from "../../storage/commit-log/salvage.js";
+import type { FrameRange } from "../../storage/commit-log/salvage.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { pieceBytes } from "../../storage/record-cuts.js";
 
@@ -25,7 +25,7 @@ export class ReadableRecords {
   }
 
   /** Looks up the pieces in the gaps of this node's file. */
-  async load(logs: CommitLogs, gaps: readonly Stretch[]): Promise<void> {
+  async load(logs: CommitLogs, gaps: readonly FrameRange[]): Promise<void> {
     const ref = this.#ref;
     if (!logs.holds(ref)) return;
     const log = logs.at(ref.log);
@@ -55,7 +55,7 @@ export class ReadableRecords {
   }
 
   /** The offsets of a gap that can be read, in order. */
-  within(gap: Stretch): LostRange[] {
+  within(gap: FrameRange): LostRange[] {
     const { baseOffset } = this.#ref;
     const cached = { from: Math.max(gap.from, this.#cachedOffset), to: gap.to };
     const intact = [...this.#pieces].flatMap(([{ start, end }, bytes]) => {
@@ -67,7 +67,7 @@ export class ReadableRecords {
   }
 
   /** True if only another member's table could show what is readable in a gap. */
-  isUnknown({ from, to, position, endPosition }: Stretch): boolean {
+  isUnknown({ from, to, position, endPosition }: FrameRange): boolean {
     return to > this.#unknownOffset && to - from > 1 && endPosition - position > pieceBytes;
   }
 }

@@ -10,7 +10,7 @@ import type { Steps } from "../../common/work-budget.js";
 import { checksumBytes, withChecksumInSteps } from "../../storage/bucket/objects.js";
 import { objectBytesOf } from "../../storage/bucket/segment-object.js";
 import { intactFrames, readInto, wholeOf } from "../../storage/commit-log/salvage.js";
-import type { ReadCopy, Stretch } from "../../storage/commit-log/salvage.js";
+import type { FrameRange, ReadCopy } from "../../storage/commit-log/salvage.js";
 import { isEvicted, segmentName } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { mayBeInBackup } from "../bucket/last-copies.js";
@@ -18,12 +18,12 @@ import { Copies } from "./copies.js";
 import type { CopiesParts } from "./copies.js";
 import { ReadableRecords } from "./readable.js";
 
-export interface Remains {
+export interface SalvagedSegment {
   readonly ref: SegmentRef;
   /** The segment's bytes. Those in the gaps mean nothing. */
   readonly plain: Buffer;
   /** What no copy has, as far as it could be read. */
-  readonly gaps: readonly Stretch[];
+  readonly gaps: readonly FrameRange[];
   /** The offsets in the gaps that some member still serves. */
   readonly readable: readonly LostRange[];
   /** True if other members may serve more of them. */
@@ -37,7 +37,10 @@ export interface Remains {
 const checkedBytes = 1024 * 1024;
 
 /** @returns undefined if the copy from which this node serves the segment is intact. */
-export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Remains | undefined> {
+export async function salvageSegment(
+  parts: CopiesParts,
+  ref: SegmentRef,
+): Promise<SalvagedSegment | undefined> {
   const { replica, members } = parts;
   const lane = replica.budget.lane("background");
   if (isEvicted(ref)) {
@@ -99,7 +102,7 @@ export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Re
 }
 
 /** The number of offsets. */
-export function countIn(ranges: readonly Pick<Stretch, "from" | "to">[]): number {
+export function countIn(ranges: readonly Pick<FrameRange, "from" | "to">[]): number {
   return ranges.reduce((sum, { from, to }) => sum + to - from, 0);
 }
 
@@ -113,8 +116,12 @@ function* checksumOf(plain: Buffer): Steps<number> {
   return checksum;
 }
 
-function* gapsIn(ref: SegmentRef, plain: Buffer, stretches: readonly Stretch[]): Steps<Stretch[]> {
-  const gaps: Stretch[] = [];
+function* gapsIn(
+  ref: SegmentRef,
+  plain: Buffer,
+  stretches: readonly FrameRange[],
+): Steps<FrameRange[]> {
+  const gaps: FrameRange[] = [];
   for (const stretch of stretches) {
     let { from, position } = stretch;
     for (const { header, position: found, bytes } of intactFrames(ref, plain, stretch)) {

@@ -11,12 +11,12 @@ import type { Replica } from "../../replica/replica.js";
 import { batchesAround, intactFrames } from "../../storage/commit-log/salvage.js";
 import { isEvicted, segmentId } from "../../storage/commit-log/segment.js";
 import { SparseIndex } from "../../storage/commit-log/sparse-index.js";
-import { SurvivorFrames } from "../../storage/commit-log/survivors.js";
+import { CompactedFrames } from "../../storage/commit-log/survivors.js";
 import { writeAll } from "../../storage/disk/disk.js";
 import type { Offloading } from "../bucket/offloading.js";
-import type { Remains } from "./remains.js";
+import type { SalvagedSegment } from "./remains.js";
 
-export interface ReplacingParts {
+export interface ReplaceSegmentParts {
   readonly replica: Replica;
   readonly withObject: Offloading["withObject"];
   /** Aborts when the term ends. */
@@ -26,7 +26,10 @@ export interface ReplacingParts {
 const sliceCount = 4096;
 
 /** The segment must be sealed. @returns False if it has changed meanwhile. */
-export async function replaceWith(parts: ReplacingParts, remains: Remains): Promise<boolean> {
+export async function replaceSegment(
+  parts: ReplaceSegmentParts,
+  remains: SalvagedSegment,
+): Promise<boolean> {
   const { replica, withObject, signal } = parts;
   const { ref, gaps, isBetter } = remains;
   const propose = async (change: RewriteChange): Promise<boolean> => {
@@ -50,7 +53,10 @@ export async function replaceWith(parts: ReplacingParts, remains: Remains): Prom
   return gaps.length === 0 || propose((await plan(replica, remains)).change);
 }
 
-async function replaceFile({ logs, budget }: Replica, { ref, plain }: Remains): Promise<void> {
+async function replaceFile(
+  { logs, budget }: Replica,
+  { ref, plain }: SalvagedSegment,
+): Promise<void> {
   const index = new SparseIndex();
   index.add(0, 0);
   for (const { header, position, bytes } of intactFrames(ref, plain)) {
@@ -65,7 +71,7 @@ async function replaceFile({ logs, budget }: Replica, { ref, plain }: Remains): 
 
 async function plan(
   replica: Replica,
-  remains: Remains,
+  remains: SalvagedSegment,
 ): Promise<{ change: RewriteChange; frames: Buffer[] }> {
   const { ref, plain, gaps } = remains;
   const { log, baseOffset } = ref;
@@ -75,7 +81,7 @@ async function plan(
   ]);
   const lost = { firstMs: await firstMsOf(replica, remains) };
   const generation = replica.status().lastIndex + 1;
-  const frames = new SurvivorFrames(segmentId(log, baseOffset, generation), () => false);
+  const frames = new CompactedFrames(segmentId(log, baseOffset, generation), () => false);
   for (const batch of batchesAround(ref, plain, { ...lost, runs })) {
     for (const slice of slicesOf(batch, sliceCount)) {
       frames.add(slice);
@@ -91,7 +97,7 @@ async function plan(
 }
 
 /** Timestamps never fall along a log, so a hole at the segment's start takes a neighbour's. */
-async function firstMsOf({ logs }: Replica, { ref, plain }: Remains): Promise<number> {
+async function firstMsOf({ logs }: Replica, { ref, plain }: SalvagedSegment): Promise<number> {
   const [first] = intactFrames(ref, plain);
   const known = ref.stored?.firstMs ?? first?.header.timestampMs;
   if (known !== undefined) return known;

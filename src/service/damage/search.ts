@@ -16,12 +16,12 @@ import { segmentName } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { keepsKeys } from "../records/key-guard.js";
 import type { CopiesParts } from "./copies.js";
-import { countIn, remainsOf } from "./remains.js";
-import type { Remains } from "./remains.js";
-import { replaceWith } from "./replacing.js";
-import type { ReplacingParts } from "./replacing.js";
+import { countIn, salvageSegment } from "./remains.js";
+import type { SalvagedSegment } from "./remains.js";
+import { replaceSegment } from "./replacing.js";
+import type { ReplaceSegmentParts } from "./replacing.js";
 
-export interface SearchParts extends CopiesParts, ReplacingParts {
+export interface SearchParts extends CopiesParts, ReplaceSegmentParts {
   readonly logger: Pick<Logger, "warn">;
 }
 
@@ -108,7 +108,7 @@ export class DamageSearch {
     const { replica, logger, signal } = this.#parts;
     const { log, dryRun, force } = this.order;
     await replica.logs.at(log).sync();
-    const remains = await remainsOf(this.#parts, ref);
+    const remains = await salvageSegment(this.#parts, ref);
     signal.throwIfAborted();
     if (remains === undefined) return true;
     if (!replica.logs.holds(ref)) return false;
@@ -125,7 +125,7 @@ export class DamageSearch {
     const warnings = this.#warningsFor(remains);
     if (!dryRun) {
       if (isNewest) await replica.change("cleaning", { type: "seal", log }, Infinity);
-      if (isNewest || !(await replaceWith(this.#parts, remains))) return false;
+      if (isNewest || !(await replaceSegment(this.#parts, remains))) return false;
       this.#hasChanged = true;
       const name = replica.state.logTable.nameOf(log);
       for (const { from, to } of gaps) logger.warn({ log: name, from, to }, "records-given-up");
@@ -137,7 +137,7 @@ export class DamageSearch {
     return true;
   }
 
-  #readableNotes({ ref, readable }: Remains): string[] {
+  #readableNotes({ ref, readable }: SalvagedSegment): string[] {
     if (readable.length === 0) return [];
     const ranges: LostRange[] = [];
     extend(ranges, readable);
@@ -152,7 +152,7 @@ export class DamageSearch {
     ];
   }
 
-  #warningsFor({ ref: { log }, gaps, mayHaveReadable }: Remains): string[] {
+  #warningsFor({ ref: { log }, gaps, mayHaveReadable }: SalvagedSegment): string[] {
     const { cleaning } = this.#parts.replica.state;
     const warnings = cleaning
       .unfinishedOf(log)

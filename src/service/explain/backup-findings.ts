@@ -2,7 +2,7 @@
  * The findings from the leader's checks of the bucket, and about how long the backup is kept.
  * They come from the leader's notes, so they need no request.
  */
-import type { CheckFacts, KeepFacts } from "../bucket/facts.js";
+import type { CheckFacts, RetentionFacts } from "../bucket/facts.js";
 import { listed, warning } from "./reader-findings.js";
 import { counted, timeText } from "./types.js";
 import type { Finding } from "./types.js";
@@ -75,7 +75,7 @@ function explainLeap({ heldFromMs }: CheckFacts): Finding[] {
   return [{ code: "backup-expiry-held", severity: "info", member: null, detail, action }];
 }
 
-function explainKeep({ keepMs, voters, lowering }: KeepFacts): Finding[] {
+function explainKeep({ keepMs, voters, lowering }: RetentionFacts): Finding[] {
   const kept = `The cluster still keeps its backup for ${longTimeText(keepMs)}`;
   const told = voters.flatMap(({ name, keepMs: ms }) => (ms === undefined ? [] : { name, ms }));
   const differs = told.some(({ ms }) => ms !== (lowering?.keepMs ?? keepMs));

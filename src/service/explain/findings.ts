@@ -10,7 +10,7 @@ import { quorumCount } from "../../raft/index.js";
 import type { RaftStatus } from "../../raft/index.js";
 import type { FailingTask } from "../../replica/background.js";
 import type { ScrubProgress } from "../../replica/repair/scrub.js";
-import type { LeadWatch } from "../../replica/watch/lead-watch.js";
+import type { LeaderHealth } from "../../replica/watch/lead-watch.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
 import type { CleaningFacts } from "../cleaning/cleaning.js";
 import { explainAccess } from "./access-findings.js";
@@ -33,8 +33,8 @@ import { explainLoad, explainStreams } from "./load-findings.js";
 import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
 import { explainReaders, listed } from "./reader-findings.js";
-import { explainRoom } from "./room-findings.js";
-import type { RoomFacts } from "./room-findings.js";
+import { explainDiskSpace } from "./room-findings.js";
+import type { DiskSpaceFacts } from "./room-findings.js";
 import { explainScrub } from "./scrub-findings.js";
 import { explainTasks } from "./task-findings.js";
 import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
@@ -52,7 +52,7 @@ export interface ExpiringCertificate {
 }
 
 /** What a node knows. */
-export interface ExplainFacts extends RoomFacts {
+export interface ExplainFacts extends DiskSpaceFacts {
   readonly status: ClusterStatus;
   readonly raft: RaftStatus;
   readonly votersMax: number;
@@ -67,7 +67,7 @@ export interface ExplainFacts extends RoomFacts {
   readonly clockOffMs?: number;
   readonly access?: AccessFacts | undefined;
   readonly certificate?: ExpiringCertificate | undefined;
-  readonly commits: LeadWatch["commits"];
+  readonly commits: LeaderHealth["commits"];
   readonly timeouts: Readonly<Record<"electionTimeoutMs" | "requestTimeoutMs", number>>;
   readonly addresses: readonly MemberAddress[];
   readonly refusals: readonly VoteRefusal[];
@@ -215,7 +215,7 @@ function explainSelf(facts: ExplainFacts): Finding[] {
         "members run. If it was removed, stop it; it can join again with an empty directory.",
     });
   }
-  findings.push(...explainRoom(facts, member, raft.role === "leader"));
+  findings.push(...explainDiskSpace(facts, member, raft.role === "leader"));
   if (damagedCount > 0) {
     findings.push({
       code: "data-damaged",

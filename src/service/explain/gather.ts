@@ -18,7 +18,7 @@ import type { BucketFacts } from "../bucket/facts.js";
 import type { CleaningFacts } from "../cleaning/cleaning.js";
 import type { CatchUp } from "../cluster/catch-up.js";
 import type { FormerMembers } from "../cluster/former-members.js";
-import type { VoteNotes } from "../cluster/vote-notes.js";
+import type { VoteRefusals } from "../cluster/vote-notes.js";
 import type { PeerCalls } from "../peer-calls.js";
 import type { MemberAddress } from "./addresses.js";
 import type { BucketView } from "./bucket-findings.js";
@@ -29,7 +29,7 @@ import type { ExpiringCertificate, ExplainFacts, PromotionBlock } from "./findin
 import type { PlacementFacts } from "./placement-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
 import { bySeverity } from "./types.js";
-import type { Asked, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
+import type { AskedMember, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
 
 /** An explanation takes at least this long, so that many callers cause only a few. */
 const leastMs = 250;
@@ -39,7 +39,7 @@ const askedMax = 32;
 
 /** The parts that only the node's setup code can provide. */
 export interface ExplainingParts {
-  readonly votes: VoteNotes;
+  readonly votes: VoteRefusals;
   readonly votersMax: number;
   readonly timeouts: ExplainFacts["timeouts"];
   /** Number of sealed segments that are known to be damaged. */
@@ -73,7 +73,7 @@ export interface ExplainerParts extends ExplainingParts {
   readonly status: () => ClusterStatus;
 }
 
-export class Explaining {
+export class Explainer {
   readonly #parts: ExplainerParts;
   #local: Promise<Explanation> | undefined;
   #whole: Promise<Explanation> | undefined;
@@ -292,7 +292,7 @@ export function combineExplanations(
     ...strangers.map(addressTaken),
     ...heard.filter((answer) => isUnexpectedlyQuiet(answer, base)).map(unreachable),
   ];
-  const asked: Asked[] = answers.map(({ member: { id, name }, explanation }) => ({
+  const asked: AskedMember[] = answers.map(({ member: { id, name }, explanation }) => ({
     member: { id, name },
     answered: explanation !== undefined,
   }));

@@ -2,7 +2,7 @@
  * The findings about a slow disk, a failed leader, and a leader that isn't where it should be. They
  * belong together because the first two keep a node from taking the lead for its zone.
  */
-import type { LeadFailure } from "../../replica/watch/lead-watch.js";
+import type { LeaderFailure } from "../../replica/watch/lead-watch.js";
 import { timeText } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
 
@@ -10,7 +10,7 @@ export interface PlacementFacts {
   /** How long ago this node's disk was last too slow. */
   readonly diskSlowAgoMs: number;
   /** Set if this node has recently failed as the leader. */
-  readonly failure?: LeadFailure | undefined;
+  readonly failure?: LeaderFailure | undefined;
   /** Only on a leader outside its `--leader-zone`. `obstacle` is missing if it only waits. */
   readonly outside?: { readonly zone: string; readonly obstacle: string | undefined } | undefined;
 }

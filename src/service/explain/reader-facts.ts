@@ -14,7 +14,7 @@ import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
 import { committerOf } from "../cursors/group-names.js";
 import { unreadAt } from "../cursors/unread.js";
-import type { Queues, QueueTrouble } from "../queues/queues.js";
+import type { QueueProblem, Queues } from "../queues/queues.js";
 import type { LateSchedule, Schedules } from "../schedules/schedules.js";
 import { waitFor } from "../waiting.js";
 
@@ -39,7 +39,7 @@ export interface ReaderFacts {
     /** The number of expired records that retention keeps for this queue. */
     readonly heldCount: number;
   })[];
-  readonly troubles: readonly QueueTrouble[];
+  readonly troubles: readonly QueueProblem[];
   /** False if the waiting jobs couldn't be counted in time. */
   readonly areJobsCounted: boolean;
   /** The queues that get the jobs of only the first partition of their topic. */

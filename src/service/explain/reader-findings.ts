@@ -3,7 +3,7 @@
  * many of them it concerns, and names the worst ones first.
  */
 import { cursorConcernOf, queuesByConcern } from "../../common/api/attention.js";
-import type { QueueTrouble } from "../queues/queues.js";
+import type { QueueProblem } from "../queues/queues.js";
 import type { Reader, ReaderFacts } from "./reader-facts.js";
 import type { Finding, FindingCode } from "./types.js";
 import { counted, joined, timeText } from "./types.js";
@@ -33,7 +33,7 @@ export function explainReaders(facts: ReaderFacts): Finding[] {
 }
 
 /** Says which queues can't read on. */
-export function explainStalled(troubles: readonly QueueTrouble[]): Finding[] {
+export function explainStalled(troubles: readonly QueueProblem[]): Finding[] {
   const stalled = troubles.filter(({ isStalled }) => isStalled);
   return warning("queue-stalled", stalled, () => [
     "The cluster has reached its limit of delayed and dead jobs, so newer jobs wait in " +

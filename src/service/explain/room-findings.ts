@@ -5,7 +5,7 @@
 import { joined } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
 
-export interface RoomFacts {
+export interface DiskSpaceFacts {
   readonly isDiskLow: boolean;
   /** On the leader: the names of the voters without room, if no majority has room. */
   readonly fullVoters?: readonly string[];
@@ -15,8 +15,8 @@ const makeRoom =
   "Free some space outside of the data directory, or keep fewer records: find the largest " +
   "log with proglog logs, and run proglog logs set NAME --retention-bytes SIZE.";
 
-export function explainRoom(
-  { isDiskLow, fullVoters = [] }: RoomFacts,
+export function explainDiskSpace(
+  { isDiskLow, fullVoters = [] }: DiskSpaceFacts,
   member: NamedMember,
   isLeader: boolean,
 ): Finding[] {

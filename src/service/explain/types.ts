@@ -115,7 +115,7 @@ export type VoteRefusal = Explanation["refusals"][number];
 /** What would happen if a member stopped now. */
 export type IfStopped = Explanation["ifStopped"][number];
 /** A member that was asked for this explanation. */
-export type Asked = Explanation["asked"][number];
+export type AskedMember = Explanation["asked"][number];
 
 const ranks: Readonly<Record<FindingSeverity, number>> = { error: 0, warning: 1, info: 2 };
 

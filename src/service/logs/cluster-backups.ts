@@ -20,7 +20,7 @@ import {
   withoutPriorities,
 } from "../../machine/queues/queue-table.js";
 import type { Replica } from "../../replica/replica.js";
-import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js";
+import type { SnapshotSender } from "../../replica/snapshot/snapshot-sending.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
@@ -41,7 +41,7 @@ export interface ClusterBackupsParts {
   readonly replica: Pick<Replica, "confirm" | "appliedIndex" | "logs" | "budget"> & {
     readonly disk: Pick<Replica["disk"], "isLow">;
   };
-  readonly sending: Pick<SnapshotSending, "send">;
+  readonly sending: Pick<SnapshotSender, "send">;
   readonly clock: Clock;
   readonly random: Random;
 }

@@ -31,7 +31,7 @@ import type {
   LogsService,
   PutLog,
 } from "../api.js";
-import { confirmLead, holdingPlace, noLeaderError, notApplied } from "../leader.js";
+import { confirmLead, holdingPermit, noLeaderError, notApplied } from "../leader.js";
 import { AtomicAppends } from "../records/atomic-appends.js";
 import { KeyGuard } from "../records/key-guard.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
@@ -300,7 +300,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     }
     const added = count();
     if (added <= 0) return false;
-    const creating = holdingPlace(replica, make(), () => {
+    const creating = holdingPermit(replica, make(), () => {
       this.#creatingCount -= added;
     }).finally(() => this.#creating.delete(name));
     this.#creating.set(name, creating);

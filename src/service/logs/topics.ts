@@ -51,7 +51,7 @@ export interface TopicSettings extends NewerSettings {
   readonly retentionMs?: number | undefined;
 }
 
-interface Trial {
+interface DryRunOption {
   /** True: check the change, but don't make it. */
   readonly isTrial?: boolean | undefined;
 }
@@ -205,7 +205,7 @@ export class Topics {
     name: string,
     partitions: number,
     settings: TopicSettings,
-    { isTrial = false }: Trial = {},
+    { isTrial = false }: DryRunOption = {},
   ): Promise<boolean> {
     checkName(name, "topic");
     checkCount(partitions, 0);
@@ -218,7 +218,11 @@ export class Topics {
   }
 
   /** Adds partitions. @throws ProglogError unknown-log, and the errors of `create`. */
-  async grow(name: string, partitions: number, { isTrial = false }: Trial = {}): Promise<void> {
+  async grow(
+    name: string,
+    partitions: number,
+    { isTrial = false }: DryRunOption = {},
+  ): Promise<void> {
     await this.#lead();
     checkCount(partitions, this.#changeable(name).partitions.length);
     if (!isTrial) await this.#replica.formats.ensure(formatFor.topics);
@@ -239,7 +243,7 @@ export class Topics {
   async change(
     name: string,
     edit: (topic: Topic) => TopicSettings,
-    { isTrial = false }: Trial = {},
+    { isTrial = false }: DryRunOption = {},
   ): Promise<void> {
     await this.#lead();
     if (!isTrial) await this.#replica.formats.ensure(formatFor.topics);

@@ -15,7 +15,7 @@ import type * as api from "../../common/api/queues.js";
 import type { Random } from "../../common/random.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { crashError, expiryError } from "./crashes.js";
-import { levelOf } from "./job-levels.js";
+import { priorityRankOf } from "./job-levels.js";
 import type { Lease } from "./leases.js";
 import type { Waiting } from "./waiting-calls.js";
 
@@ -52,7 +52,7 @@ export function risksOf(
 }
 
 /** Says whether a call may get an attempt, or else what the attempt needs. */
-export function mayGive(
+export function mayLease(
   { attempt, attemptsMax, error }: Attempt,
   { wasBehindOthers, wasCallOld }: Risks,
 ): "yes" | "only-first" | "only-to-a-new-call" {
@@ -61,13 +61,13 @@ export function mayGive(
   return wasBehindOthers && error === expiryError ? "only-first" : "yes";
 }
 
-/** True if a job's record shows what `mayGive` couldn't know: its first attempt is its last. */
+/** True if a job's record shows what `mayLease` couldn't know: its first attempt is its last. */
 export function needsNewCall({ wasCallOld, rules }: Lease): boolean {
   return wasCallOld === true && rules?.attempts === 1;
 }
 
 /** What decides about a failed job, besides its lease. */
-interface Circumstances {
+interface FailureContext {
   readonly settings: Pick<api.QueueSettings, "attempts" | "backoffMs" | "backoffMsMax">;
   /** The job's own options, as far as they are known and the disk format has them. */
   readonly rules: Lease["rules"];
@@ -86,10 +86,10 @@ interface Circumstances {
 export function afterFailure(
   lease: Pick<Lease, "offset" | "attempt" | "hash" | "wasBehindOthers">,
   failure: Failure,
-  { settings, rules = {}, parked, isSuspect, keptLease, nowMs, random }: Circumstances,
+  { settings, rules = {}, parked, isSuspect, keptLease, nowMs, random }: FailureContext,
 ): ParkedJob {
   const { offset, attempt, hash, wasBehindOthers = false } = lease;
-  const level = parked === undefined ? levelOf(rules.priority) : (parked.level ?? 0);
+  const level = parked === undefined ? priorityRankOf(rules.priority) : (parked.level ?? 0);
   const { attempts: attemptsMax = parked?.attemptsMax, backoffMs = settings.backoffMs } = rules;
   const job: ParkedJob = {
     offset,

@@ -9,15 +9,15 @@
 import { nextTurn } from "../../common/callbacks.js";
 import type { KeyId } from "./job-keys.js";
 import { noKey } from "./job-keys.js";
-import { allLevels } from "./job-levels.js";
+import { priorityRanks } from "./job-levels.js";
 import type { Lease } from "./leases.js";
-import type { LevelParts } from "./level.js";
-import { Level } from "./level.js";
+import type { PriorityClassParts } from "./level.js";
+import { PriorityClass } from "./level.js";
 import type { KeyedJob } from "./lines.js";
 import { Parking } from "./parking.js";
-import { Survey } from "./survey.js";
+import { PriorityScanner } from "./survey.js";
 
-export interface BacklogParts extends Omit<LevelParts, "parking" | "isFree" | "readTo"> {
+export interface BacklogParts extends Omit<PriorityClassParts, "parking" | "isFree" | "readTo"> {
   /** True if a worker holds the job. */
   readonly isHeld: (offset: number) => boolean;
 }
@@ -30,20 +30,20 @@ const searchMsMax = 1000;
 const choiceMs = 25;
 
 export class Backlog {
-  readonly #parts: LevelParts;
+  readonly #parts: PriorityClassParts;
   readonly #parking: Parking;
   /** The highest first. */
-  #levels: readonly Level[] = [];
+  #levels: readonly PriorityClass[] = [];
   /** Only with priorities. */
-  #survey: Survey | undefined;
+  #survey: PriorityScanner | undefined;
   /** Defined until the levels know all parked jobs. */
   #loading: Promise<void> | undefined;
-  /** As in `Level`. */
+  /** As in `PriorityClass`. */
   #freeFrom: number | undefined;
   /** For each job that entries are about to change: how many. */
   readonly #changing = new Map<number, number>();
   /** For each level that reads: until when the others wait for it. */
-  readonly #searching = new Map<Level, number>();
+  readonly #searching = new Map<PriorityClass, number>();
   /** The records that count for the present choice. */
   #choice = { endOffset: 0, untilMs: -Infinity, isOpen: false };
   #leaseCount = 0;
@@ -71,16 +71,16 @@ export class Backlog {
   reorder(leases: Iterable<Lease>): void {
     const { priorities = false } = this.#parts.queue.settings;
     this.close();
-    this.#levels = (priorities ? allLevels : [undefined]).map(
-      (level) => new Level(this.#parts, level, this.#freeFrom),
+    this.#levels = (priorities ? priorityRanks : [undefined]).map(
+      (level) => new PriorityClass(this.#parts, level, this.#freeFrom),
     );
-    this.#survey = priorities ? new Survey(this.#parts, this.#levels) : undefined;
+    this.#survey = priorities ? new PriorityScanner(this.#parts, this.#levels) : undefined;
     for (const lease of leases) this.hold(lease, 1);
     this.#loading = this.#load(this.#levels);
     this.#parts.tasks.start("parked", async () => this.#whenLoaded());
   }
 
-  async #load(levels: readonly Level[]): Promise<void> {
+  async #load(levels: readonly PriorityClass[]): Promise<void> {
     const { queue, clock, onChange } = this.#parts;
     await Promise.resolve();
     let count = 0;
@@ -163,7 +163,7 @@ export class Backlog {
     for (const level of this.#levels) level.trimmed(startOffset);
   }
 
-  /** As in `Level`. @returns The time until the next call is needed. */
+  /** As in `PriorityClass`. @returns The time until the next call is needed. */
   wake(): number {
     let leftMs = Infinity;
     for (const level of this.#levels)
@@ -276,7 +276,7 @@ export class Backlog {
   }
 
   /** A stalled level lets the others run, because only their jobs can raise the floor. */
-  #mustAwait(level: Level, found: KeyedJob | undefined, nowMs: number): boolean {
+  #mustAwait(level: PriorityClass, found: KeyedJob | undefined, nowMs: number): boolean {
     if (found !== undefined || level.isStalled || level.unknownFrom >= this.#choice.endOffset) {
       this.#searching.delete(level);
       return false;

@@ -10,13 +10,13 @@ import type { ParkingParts } from "./parking.js";
 type Sources = Pick<ParkingParts, "replica" | "reader">;
 
 /** The offsets of the jobs that workers hold. */
-type Held = ReadonlyMap<number, unknown>;
+type LeasedOffsets = ReadonlyMap<number, unknown>;
 
 /** Delayed jobs that aren't parked yet count as waiting. */
 export async function countJobs(
   sources: Sources,
   queue: Queue,
-  held: Held,
+  held: LeasedOffsets,
 ): Promise<QueueCounts & { readonly oldestMs: number }> {
   const { replica } = sources;
   const { jobs, log } = queue;
@@ -46,7 +46,7 @@ export async function countJobs(
 async function firstOpenAtMs(
   { replica, reader }: Sources,
   { jobs, log }: Queue,
-  held: Held,
+  held: LeasedOffsets,
 ): Promise<number> {
   let offset = jobs.floor;
   while (held.has(offset)) offset = jobs.nextOpen(offset + 1);

@@ -23,7 +23,7 @@ import type { Replica } from "../../replica/replica.js";
 import type { WaitLimits } from "../waiting.js";
 import { waitForCall } from "../waiting.js";
 import type { Attempt, Failure } from "./attempts.js";
-import { afterFailure, crash, expiry, mayGive, needsNewCall, risksOf } from "./attempts.js";
+import { afterFailure, crash, expiry, mayLease, needsNewCall, risksOf } from "./attempts.js";
 import type { BacklogParts } from "./backlog.js";
 import { Backlog } from "./backlog.js";
 import { Crashes } from "./crashes.js";
@@ -33,7 +33,7 @@ import { Isolation } from "./isolation.js";
 import { jobsOf, readRules } from "./leased-records.js";
 import type { Lease, Worker } from "./leases.js";
 import type { KeyedJob } from "./lines.js";
-import { Newest } from "./newest.js";
+import { NewestOnly } from "./newest.js";
 import { changeJobsMax } from "./parking.js";
 import type { Processes } from "./processes.js";
 import type { Progress } from "./progress.js";
@@ -85,7 +85,7 @@ export class Dispatcher {
   readonly parts: DispatcherParts;
   readonly #tasks: Tasks;
   readonly #throttle: Throttle;
-  readonly #newest: Newest;
+  readonly #newest: NewestOnly;
   readonly #crashes: Crashes;
   /** The calls that wait for a change, by the offset of their job. */
   readonly #watchers = new Map<number | undefined, Set<() => void>>();
@@ -131,7 +131,7 @@ export class Dispatcher {
     this.#crashes = new Crashes({ ...shared, holders: this.holders });
     this.events = new EventFacts({ ...shared, holders: this.holders });
     this.isolation = new Isolation({ ...shared, backlog: this.backlog });
-    this.#newest = new Newest({ ...shared, backlog: this.backlog });
+    this.#newest = new NewestOnly({ ...shared, backlog: this.backlog });
     queue.onChange = (offset, isCancelled = false) =>
       offset === undefined ? this.#queueChanged() : this.#jobChanged(offset, isCancelled);
     this.#unsubscribe = parts.replica.onApplied(() => this.#logChanged(), queue.log);
@@ -302,7 +302,7 @@ export class Dispatcher {
         continue;
       }
       const risks = risksOf(call, nowMs);
-      const answer = mayGive(next, risks);
+      const answer = mayLease(next, risks);
       if (answer === "only-to-a-new-call") old.push(call);
       if (answer !== "yes") continue;
       count += 1;

@@ -15,7 +15,7 @@ import type { RecordBatch } from "../../common/record.js";
 import {
   cutOut,
   decodeBatch,
-  eachKeyPlace,
+  eachKeySpan,
   isHole,
   nextRecordPosition,
 } from "../../common/record.js";
@@ -23,7 +23,7 @@ import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { KeyId } from "./job-keys.js";
 import { keyIdAt, noKey } from "./job-keys.js";
-import { levelAt } from "./job-levels.js";
+import { priorityRankAt } from "./job-levels.js";
 import type { JobReader } from "./job-reader.js";
 import { isJob, jobOf, noJobAt } from "./job-records.js";
 
@@ -152,7 +152,7 @@ export class JobIndex {
     const first = keys.length;
     this.#size -= sizeOf(block);
     for (let at = 0; at < count; at += 1) keys.push(noKey);
-    eachKeyPlace(records, (start, end, ordinal) => {
+    eachKeySpan(records, (start, end, ordinal) => {
       keys[first + ordinal] = keyIdAt(records, start, end);
     });
     for (let at = first; at < keys.length && block.fewKeys !== undefined; at += 1) {
@@ -165,7 +165,7 @@ export class JobIndex {
     if (hasOptions && records.includes(ruleHeaders.priority)) {
       block.levels ??= new Int8Array(blockJobs);
       for (let at = 0, nth = first; at < records.length; at = nextRecordPosition(records, at))
-        block.levels[nth++] = levelAt(records, at);
+        block.levels[nth++] = priorityRankAt(records, at);
     }
     const mayBeTimed = hasOptions && headerNames.some((name) => records.includes(name));
     const nowMs = mayBeTimed ? this.#replica.nowMs() : 0;

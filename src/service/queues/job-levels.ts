@@ -8,13 +8,13 @@ import { priorities } from "../../common/api/queues.js";
 import { decodeRecord, recordAttributes, recordHeaderBytes } from "../../common/record.js";
 
 /** The highest first. */
-export const allLevels = priorities.map(levelOf);
+export const priorityRanks = priorities.map(priorityRankOf);
 
 const nameBytes = Buffer.from(ruleHeaders.priority);
 const valueBytes = priorities.map((priority) => Buffer.from(priority));
 
 /** Anything but a priority counts as `normal`. */
-export function levelOf(priority: string | undefined): number {
+export function priorityRankOf(priority: string | undefined): number {
   return levelOfNth(priorities.findIndex((one) => one === priority));
 }
 
@@ -27,10 +27,10 @@ export function priorityOf(level = 0): Priority {
 }
 
 /** The level of an encoded record. Decoding its headers would take seven times as long. */
-export function levelAt(records: Buffer, position: number): number {
+export function priorityRankAt(records: Buffer, position: number): number {
   const attributes = records[position + 4] ?? 0;
   if ((attributes & recordAttributes.hasHeaderList) !== 0)
-    return levelOf(decodeRecord(records, position).headers?.[ruleHeaders.priority]);
+    return priorityRankOf(decodeRecord(records, position).headers?.[ruleHeaders.priority]);
   if ((attributes & recordAttributes.hasHeaders) === 0) return 0;
   let at = position + recordHeaderBytes;
   if ((attributes & recordAttributes.hasKey) !== 0) at += 2 + records.readUInt16BE(at);

@@ -19,7 +19,7 @@ import type { Replica } from "../../replica/replica.js";
 import { pieceBytes } from "../../storage/record-cuts.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import { DamageError } from "../../storage/damage.js";
-import { ColdPlaces } from "../records/read-places.js";
+import { ColdReadPermits } from "../records/read-places.js";
 
 const readBytes = 256 * 1024;
 /** Limits for the batches that are kept. */
@@ -41,7 +41,7 @@ export class JobReader {
   readonly #replica: Replica;
   /** Each call and each task of a queue waits at most once, and those have their own limits. */
   readonly #limit = new Semaphore({ placesMax: 8, waitingMax: Infinity });
-  readonly #coldPlaces: ColdPlaces;
+  readonly #coldPlaces: ColdReadPermits;
   readonly #logger: JobReaderParts["logger"];
   /** The objects whose damage has been logged. Queues try again every second. */
   readonly #damaged = new Set<string>();
@@ -52,7 +52,7 @@ export class JobReader {
   constructor({ replica, clock, logger }: JobReaderParts) {
     this.#replica = replica;
     this.#logger = logger;
-    this.#coldPlaces = new ColdPlaces(clock, { placesMax: 8, waitingMax: Infinity });
+    this.#coldPlaces = new ColdReadPermits(clock, { placesMax: 8, waitingMax: Infinity });
   }
 
   /** True if reading from this offset may wait for the bucket. */

@@ -9,7 +9,7 @@ import { parseTimestamp } from "../../common/api/time-text.js";
 import type { LogRecord } from "../../common/record.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { hashOf, keyIdOf } from "./job-keys.js";
-import { levelOf } from "./job-levels.js";
+import { priorityRankOf } from "./job-levels.js";
 
 /** An answer ends with the record that makes it larger than this. */
 export const answerBytesMax = 1024 * 1024;
@@ -34,7 +34,7 @@ export function isNoJob({ error }: ParkedJob): boolean {
 export function jobOf(record: LogRecord, nowMs: number): ParkedJob {
   const { offset, headers } = record;
   const hash = hashOf(keyIdOf(record));
-  const level = levelOf(headers?.[ruleHeaders.priority]);
+  const level = priorityRankOf(headers?.[ruleHeaders.priority]);
   // Timestamps never fall, so a wrong clock can leave them ahead of the time for hours.
   const timestampMs = Math.min(record.timestampMs, nowMs);
   const delay = headers?.[delayHeaders.delayMs];

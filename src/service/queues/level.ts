@@ -23,16 +23,16 @@ import type { Block } from "./job-index.js";
 import { endOf } from "./job-index.js";
 import type { KeyId } from "./job-keys.js";
 import { keyIdOf, noKey } from "./job-keys.js";
-import { allLevels } from "./job-levels.js";
-import type { Gap, KeyedJob, LinesParts } from "./lines.js";
-import { Lines } from "./lines.js";
+import { priorityRanks } from "./job-levels.js";
+import type { Gap, KeyedJob, ReadyJobsParts } from "./lines.js";
+import { ReadyJobs } from "./lines.js";
 import type { Parking, ParkingParts } from "./parking.js";
 import { changeJobsMax } from "./parking.js";
-import { Position } from "./position.js";
+import { ScanPosition } from "./position.js";
 import type { TaskName, Tasks } from "./tasks.js";
-import { Timetable } from "./timetable.js";
+import { DueTimes } from "./timetable.js";
 
-export interface LevelParts extends ParkingParts, Pick<LinesParts, "room"> {
+export interface PriorityClassParts extends ParkingParts, Pick<ReadyJobsParts, "room"> {
   readonly clock: Clock;
   readonly tasks: Tasks;
   readonly parking: Parking;
@@ -49,21 +49,21 @@ const duePagesMax = 64;
 /** The search for a job asks for this much work at a time, and takes this many steps for it. */
 const search = { work: 25, steps: 4000, firstSteps: 50 };
 
-export class Level {
+export class PriorityClass {
   /** Undefined if it has all jobs. */
   readonly level: number | undefined;
-  readonly lines: Lines;
+  readonly lines: ReadyJobs;
   /** None of its jobs below this position is open. */
-  readonly floor: Position;
+  readonly floor: ScanPosition;
   /** Its open jobs below this position have all been added to the lines. */
-  readonly next: Position;
+  readonly next: ScanPosition;
   /** True while the table is too large for this level to read on. */
   isStalled = false;
   /** If `first` has found nothing: the lowest offset at which it may still find a job. */
   unknownFrom = 0;
-  readonly #parts: LevelParts;
+  readonly #parts: PriorityClassParts;
   readonly #parking: Parking;
-  readonly #timetable: Timetable;
+  readonly #timetable: DueTimes;
   readonly #tasks: Tasks;
   readonly #names: Readonly<Record<"open" | "gap" | "due" | "retries" | "turn", TaskName>>;
   readonly #isOrdered: boolean;
@@ -79,16 +79,16 @@ export class Level {
   readonly #unkeyed = new SortedPairs();
   #stepsLeft = search.firstSteps;
 
-  constructor(parts: LevelParts, level: number | undefined, freeFrom: number | undefined) {
+  constructor(parts: PriorityClassParts, level: number | undefined, freeFrom: number | undefined) {
     const { queue, replica, room, isFree } = parts;
     const id = level ?? 0;
-    const floor = level === undefined ? 0 : queue.levelFloors?.[allLevels.indexOf(level)];
+    const floor = level === undefined ? 0 : queue.levelFloors?.[priorityRanks.indexOf(level)];
     this.level = level;
-    this.floor = new Position(parts, level, floor);
-    this.next = new Position(parts, level, floor);
+    this.floor = new ScanPosition(parts, level, floor);
+    this.next = new ScanPosition(parts, level, floor);
     this.#parts = parts;
     this.#parking = parts.parking;
-    this.#timetable = new Timetable(queue, replica.nowMs(), (job) => this.has(job));
+    this.#timetable = new DueTimes(queue, replica.nowMs(), (job) => this.has(job));
     this.#tasks = parts.tasks;
     this.#names = {
       open: `open ${id}`,
@@ -99,7 +99,7 @@ export class Level {
     };
     this.#freeFrom = freeFrom;
     this.#isOrdered = queue.settings.order === "key";
-    this.lines = new Lines({
+    this.lines = new ReadyJobs({
       room,
       isOrdered: this.#isOrdered,
       isWaiting: (offset) => queue.jobs.isOpen(offset) || isWaiting(queue.jobs.parked(offset)),

@@ -34,7 +34,7 @@ export interface Gap {
   readonly to: number;
 }
 
-interface Line extends Gap {
+interface KeyQueue extends Gap {
   /** Rising, and all below `from`. */
   offsets: number[];
   heldCount: number;
@@ -42,7 +42,7 @@ interface Line extends Gap {
   to: number;
 }
 
-export interface LinesParts {
+export interface ReadyJobsParts {
   /** False if the jobs of a key may run at the same time. */
   readonly isOrdered: boolean;
   /** How many more jobs the lines of all queues may keep. Each line may keep one beyond that. */
@@ -59,9 +59,9 @@ const lineJobsMax = 1000;
 /** A shorter line is copied to add a job, because an array that grows reserves 16 more places. */
 const shortLineJobs = 4;
 
-export class Lines {
-  readonly #parts: LinesParts;
-  readonly #lines = new Map<KeyId, Line>();
+export class ReadyJobs {
+  readonly #parts: ReadyJobsParts;
+  readonly #lines = new Map<KeyId, KeyQueue>();
   /** The key of each retry. A key has several only if they failed while the queue had no order. */
   readonly #retries = new JobValues();
   /** Jobs that could start when they were added. */
@@ -80,7 +80,7 @@ export class Lines {
   /** The hash and the id of each key that waits for such jobs. */
   #heldUp = new SortedPairs();
 
-  constructor(parts: LinesParts) {
+  constructor(parts: ReadyJobsParts) {
     this.#parts = parts;
   }
 
@@ -102,7 +102,7 @@ export class Lines {
   }
 
   /** @returns False if the job is left in the line's gap. */
-  #keep(line: Line, offset: number): boolean {
+  #keep(line: KeyQueue, offset: number): boolean {
     const { room } = this.#parts;
     let { offsets } = line;
     line.to = Math.max(line.to, offset + 1);
@@ -231,7 +231,7 @@ export class Lines {
   }
 
   /** The job of a line that may start, if it is free. */
-  #nextOf(key: KeyId, line: Line | undefined): number | undefined {
+  #nextOf(key: KeyId, line: KeyQueue | undefined): number | undefined {
     const { isWaiting, isEarly, room } = this.#parts;
     const { offsets = [], heldCount = 0 } = line ?? {};
     if (heldCount > 0) return undefined;
@@ -261,7 +261,7 @@ export class Lines {
     return key !== noKey && this.#parts.isOrdered;
   }
 
-  #lineOf(key: KeyId): Line | undefined {
+  #lineOf(key: KeyId): KeyQueue | undefined {
     if (!this.#needsLine(key)) return undefined;
     const known = this.#lines.get(key);
     if (known !== undefined) return known;

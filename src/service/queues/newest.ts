@@ -16,7 +16,7 @@ import { noKey } from "./job-keys.js";
 import type { KeyedJob } from "./lines.js";
 import { changeJobsMax } from "./parking.js";
 
-export interface NewestParts extends Pick<
+export interface NewestOnlyParts extends Pick<
   BacklogParts,
   "replica" | "reader" | "clock" | "queue" | "tasks" | "isHeld"
 > {
@@ -26,8 +26,8 @@ export interface NewestParts extends Pick<
 /** While the log grows, a check counts for this long. Otherwise, no job might ever start. */
 const checkedMs = 20;
 
-export class Newest {
-  readonly #parts: NewestParts;
+export class NewestOnly {
+  readonly #parts: NewestOnlyParts;
   /** The jobs that the last check has found to be the newest of their keys. */
   #checked = { offsets: new Set<number>(), endOffset: 0, untilMs: 0 };
   /** By level: its jobs below this offset have been checked at least once. */
@@ -35,7 +35,7 @@ export class Newest {
   /** The level of the jobs that are being checked. Lower ones mustn't pass them meanwhile. */
   #level = 0;
 
-  constructor(parts: NewestParts) {
+  constructor(parts: NewestOnlyParts) {
     this.#parts = parts;
   }
 

@@ -9,17 +9,17 @@ import type { Block } from "./job-index.js";
 import { endOf } from "./job-index.js";
 import type { ParkingParts } from "./parking.js";
 
-type PositionParts = Pick<ParkingParts, "queue" | "index">;
+type ScanPositionParts = Pick<ParkingParts, "queue" | "index">;
 
-export class Position {
+export class ScanPosition {
   offset: number;
-  readonly #parts: PositionParts;
+  readonly #parts: ScanPositionParts;
   readonly #level: number | undefined;
   /** The last job that was found. Its block may have left the cache since. */
   #found = -1;
 
   /** @param level Undefined stands for all jobs. */
-  constructor(parts: PositionParts, level: number | undefined, offset = 0) {
+  constructor(parts: ScanPositionParts, level: number | undefined, offset = 0) {
     this.#parts = parts;
     this.#level = level;
     this.offset = offset;

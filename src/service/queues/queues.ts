@@ -60,7 +60,7 @@ export interface QueuesParts extends Pick<DispatcherParts, "replica" | "clock" |
 }
 
 /** What findings need to know about a queue. */
-export interface QueueTrouble extends Pick<api.QueueStatus, "log" | "name" | "skipped"> {
+export interface QueueProblem extends Pick<api.QueueStatus, "log" | "name" | "skipped"> {
   /** True while the queue can't read on, because the cluster has too many parked jobs. */
   readonly isStalled: boolean;
   /** True while old jobs start before urgent ones, because the table is large. */
@@ -298,7 +298,7 @@ export class Queues {
   }
 
   /** The queues that stall, hold a process, or have lost jobs or events, if this node leads. */
-  troubles(): QueueTrouble[] {
+  troubles(): QueueProblem[] {
     return this.#all().flatMap(({ dispatcher: { queue, backlog, isolation, events }, log }) => {
       const { name, erased = 0, jobs } = queue;
       const skipped = queue.skipped - erased;

@@ -34,7 +34,7 @@ interface Search extends ResultRequest {
 }
 
 /** The records of one search in one block. Its next record is at `to`. */
-interface Stretch {
+interface SearchedRange {
   readonly from: number;
   to: number;
   lowestJob: number;
@@ -51,7 +51,7 @@ export class ResultSearch {
   readonly #clock: Pick<Clock, "now">;
   readonly #lane: Pick<Lane, "take">;
   /** By `nameOf`. */
-  readonly #stretches = new Map<string, Stretch>();
+  readonly #stretches = new Map<string, SearchedRange>();
 
   constructor(clock: Pick<Clock, "now">, lane: Pick<Lane, "take">) {
     this.#clock = clock;
@@ -85,7 +85,7 @@ export class ResultSearch {
   ): Promise<FoundResult> {
     const prefix = `${request.queueId}/`;
     const wanted = `${prefix}${request.job}`;
-    let stretch: Stretch | undefined;
+    let stretch: SearchedRange | undefined;
     for await (const batch of batches) {
       if (batch.records.length > 0) await this.#lane.take(batchWork(batch));
       for (const { offset, headers, value } of decodeBatch(batch)) {
@@ -106,7 +106,7 @@ export class ResultSearch {
     return { offset: null, next: null };
   }
 
-  #remember(request: ResultRequest, stretch: Stretch): void {
+  #remember(request: ResultRequest, stretch: SearchedRange): void {
     if ((request.key?.length ?? 0) > remembered.keyLengthMax) return;
     if (this.#stretches.size >= remembered.stretchesMax) this.#stretches.clear();
     this.#stretches.set(nameOf(request, stretch.from), stretch);

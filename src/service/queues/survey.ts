@@ -3,21 +3,21 @@
  * an urgent job is found at once behind a long backlog. Now and then, it stores each level's floor
  * in the table, so that the next leader doesn't read the backlog again (ADR-0081).
  */
-import type { Level, LevelParts } from "./level.js";
+import type { PriorityClass, PriorityClassParts } from "./level.js";
 import { Tasks } from "./tasks.js";
 
 /** Shares of `aheadMax`: after how many jobs it looks again, and stores the floors again. */
 const shares = { look: 1 / 1000, store: 1 / 100 };
 
-export class Survey {
-  readonly #parts: LevelParts;
-  readonly #levels: readonly Level[];
+export class PriorityScanner {
+  readonly #parts: PriorityClassParts;
+  readonly #levels: readonly PriorityClass[];
   /** Apart from the queue's other tasks, which workers' calls wait for. */
   readonly #tasks: Tasks;
   /** How many jobs had been added or closed when the last look began. */
   #lookedAt = -Infinity;
 
-  constructor(parts: LevelParts, levels: readonly Level[]) {
+  constructor(parts: PriorityClassParts, levels: readonly PriorityClass[]) {
     this.#parts = parts;
     this.#levels = levels;
     this.#tasks = new Tasks(parts.clock, parts.onChange);

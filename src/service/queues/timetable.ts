@@ -25,7 +25,7 @@ interface PageTime {
   readonly atMs: number;
 }
 
-export class Timetable {
+export class DueTimes {
   readonly #queue: Queue;
   readonly #isOwn: (job: ParkedJob) => boolean;
   /** The time of the last `wake`. */

@@ -20,13 +20,13 @@ import { proposeVoid } from "./outcome.js";
 /** Maximum timeout of an append. A waiting append uses memory even if its client has gone. */
 const timeoutMsMax = 600_000;
 
-interface Terms extends Conditions {
+interface AppendOptions extends Conditions {
   readonly timeoutMs?: number | undefined;
   readonly producer?: ProducerSequence | undefined;
 }
 
 /** How long an append may wait for its answer. */
-export function timeoutOf({ timeoutMs }: Terms, options: ReplicatedLogOptions): number {
+export function timeoutOf({ timeoutMs }: AppendOptions, options: ReplicatedLogOptions): number {
   return Math.min(timeoutMs ?? options.requestTimeoutMs, timeoutMsMax);
 }
 
@@ -38,7 +38,7 @@ export function checkBytes(bytes: number, { appendBytesMax }: ReplicatedLogOptio
 }
 
 /** @throws ProglogError `invalid-request` */
-export function checkTerms(request: Terms): void {
+export function checkAppendOptions(request: AppendOptions): void {
   const { expectedOffset, timeoutMs, cursor, ifUnchanged } = request;
   if (expectedOffset !== undefined && !isOffset(expectedOffset)) {
     throw invalid("expectedOffset must be an integer from 0 to 2^53-1.");

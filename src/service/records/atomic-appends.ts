@@ -12,7 +12,7 @@ import type { AtomicAnswer, AtomicReceipt, AtomicRequest } from "../../common/ap
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { countRecords } from "../../common/record.js";
-import { atomicRepeatOf } from "../../machine/atomic-repeat.js";
+import { atomicDuplicateOf } from "../../machine/atomic-repeat.js";
 import type { Append } from "../../machine/command.js";
 import { dropAnswer } from "../../replica/proposals.js";
 import type { AppendDone, Appended } from "../../replica/proposals.js";
@@ -20,8 +20,8 @@ import type { AppendRequest, ReadOptions } from "../api.js";
 import { confirmLead, noLeaderError } from "../leader.js";
 import {
   awaitEarlier,
+  checkAppendOptions,
   checkBytes,
-  checkTerms,
   cursorStepOf,
   jobReadOf,
   jobStepOf,
@@ -35,7 +35,7 @@ import type { ReplicatedLogParts } from "./log-handle.js";
 import { namedProducer, producerFrom } from "./producer.js";
 import type { ProducerSequence } from "./producer.js";
 import { addStages, appendAttributes } from "./record-span.js";
-import { checkRepeated } from "./repeated-append.js";
+import { checkDuplicate } from "./repeated-append.js";
 
 /** A request that has passed validation. */
 interface Call
@@ -70,7 +70,7 @@ export class AtomicAppends {
   async produce(request: AtomicRequest, { signal, span }: ReadOptions): Promise<AtomicReceipt> {
     const { replica, clock, options, onAppend } = this.#parts;
     const producer = producerFrom(request, namedProducer);
-    checkTerms({ producer, ...request });
+    checkAppendOptions({ producer, ...request });
     this.#checkParts(request);
     if (!replica.isLeader) throw noLeaderError(replica);
     const count = request.parts.reduce((sum, part) => sum + part.count, 0);
@@ -113,7 +113,7 @@ export class AtomicAppends {
     checkBytes(bytes, options);
     for (const [part, given] of parts.entries()) {
       try {
-        checkTerms(given);
+        checkAppendOptions(given);
         const counted = countRecords(bufferOf(given.records), options.recordBytesMax);
         if (counted === given.count) continue;
         throw invalid(`The field "count" is ${given.count}, but the part has ${counted} records.`);
@@ -170,7 +170,7 @@ export class AtomicAppends {
   /** Returns the result for a retry, or undefined if the applied state shows no earlier try. */
   #repeatOf(parts: readonly Found[]): Appended | ProglogError | undefined {
     const { replica } = this.#parts;
-    const repeat = atomicRepeatOf(parts, ({ log, handle, producer }) =>
+    const repeat = atomicDuplicateOf(parts, ({ log, handle, producer }) =>
       log === noLog || handle.isOther
         ? undefined
         : producer && replica.state.repeatOf(producer, log),
@@ -246,7 +246,7 @@ async function checkAllRepeated(parts: readonly Found[], first: Appended): Promi
     const original = first.parts?.[part];
     if (original === undefined) continue;
     try {
-      await checkRepeated(found.handle, found, { ...original, isDuplicate: true });
+      await checkDuplicate(found.handle, found, { ...original, isDuplicate: true });
     } catch (error) {
       throw inPart(error, { part });
     }

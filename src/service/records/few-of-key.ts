@@ -17,7 +17,7 @@ import type { LogHandle } from "./log-handle.js";
 const countMax = 8;
 
 /** @throws ProglogError as `LogHandle.records` does; DiskError */
-export async function findFew(
+export async function tryFastKeyRead(
   handle: Pick<LogHandle, "records">,
   index: Pick<KeyIndex, "newest">,
   { key, last = Infinity }: Pick<KeyReadRequest, "key" | "last">,

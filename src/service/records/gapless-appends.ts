@@ -22,7 +22,7 @@ import { cutOut } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { distance, sequenceAfter } from "../../machine/kafka-sequences.js";
 import { appendCountMax } from "../../machine/producers.js";
-import type { ProducerSequence, Remembered } from "../../machine/producers.js";
+import type { ProducerSequence, RememberedAppend } from "../../machine/producers.js";
 import type { Span } from "../../observability/tracing.js";
 import type { Appended } from "../../replica/proposals.js";
 import type { Replica } from "../../replica/replica.js";
@@ -154,7 +154,7 @@ export class GaplessAppends {
    */
   async #settleStart(batch: GaplessBatch): Promise<Appended | undefined> {
     const { appends } = this.#replica.state.standingOf(batch.producer, batch.log);
-    const into = ({ sequence }: Remembered): number =>
+    const into = ({ sequence }: RememberedAppend): number =>
       distance({ from: sequence, to: batch.producer.sequence });
     const original = appends.find((one) => into(one) >= 0 && into(one) < one.count);
     if (original !== undefined) {

@@ -46,7 +46,7 @@ import { whenSettled } from "../leader.js";
 import { waitFor, waitForCall } from "../waiting.js";
 import { stillIndexing } from "./newest-of-key.js";
 import { proposeVoid } from "./outcome.js";
-import { UnderwayKeys } from "./underway-keys.js";
+import { InFlightKeys } from "./underway-keys.js";
 import type { Blocker } from "./underway-keys.js";
 
 /** The records of an append for one log. A plain append has one such part. */
@@ -107,7 +107,7 @@ export class KeyGuard {
   readonly #lane: Lane;
   readonly #queues: Queues | undefined;
   /** The keys of the in-flight appends that were proposed in `#term`. */
-  #underway: UnderwayKeys;
+  #underway: InFlightKeys;
   /**
    * The settings of each tracked log, by the log's number. A log is tracked if `#underway` has all
    * of its appends that may still be applied. If a log's current settings differ from those stored
@@ -124,7 +124,7 @@ export class KeyGuard {
     this.#replica = replica;
     this.#clock = clock;
     this.#lane = replica.budget.lane("conditions");
-    this.#underway = new UnderwayKeys(this.#lane);
+    this.#underway = new InFlightKeys(this.#lane);
   }
 
   /**
@@ -326,11 +326,11 @@ export class KeyGuard {
     if (settings !== undefined) tracked.set(log, settings);
   }
 
-  #table(): UnderwayKeys {
+  #table(): InFlightKeys {
     const { term } = this.#replica;
     if (term !== this.#term) {
       this.#term = term;
-      this.#underway = new UnderwayKeys(this.#lane);
+      this.#underway = new InFlightKeys(this.#lane);
       this.#tracked = new Map();
     }
     return this.#underway;

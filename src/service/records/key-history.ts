@@ -11,7 +11,7 @@ import { countBefore } from "../../common/count-before.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
 import { fillPage } from "./key-pages.js";
-import type { Moment, PageSource, Step } from "./key-pages.js";
+import type { PageSource, ReadView, Step } from "./key-pages.js";
 import { isOffset } from "./log-handle.js";
 import { newestOffsets } from "./newest-of-key.js";
 import { RecordsAt } from "./records-at.js";
@@ -32,7 +32,7 @@ export async function historyPage(
 
 async function* stepsOf(
   source: PageSource,
-  moment: Moment,
+  moment: ReadView,
   { key, before = Infinity, limit }: KeyHistoryRequest & { readonly limit: number },
 ): AsyncGenerator<Step<number>, void, undefined> {
   const { index, wait } = source;

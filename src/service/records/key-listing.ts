@@ -21,7 +21,7 @@ import { wideKeys } from "../../storage/keys/key-width.js";
 import type { KeyWidth } from "../../storage/keys/key-width.js";
 import { waitFor } from "../waiting.js";
 import { fillPage, pageEnd } from "./key-pages.js";
-import type { Moment, PageSource, Step } from "./key-pages.js";
+import type { PageSource, ReadView, Step } from "./key-pages.js";
 import { stillIndexing } from "./newest-of-key.js";
 import { RecordsAt } from "./records-at.js";
 
@@ -58,10 +58,14 @@ export async function keysPage(
 
 class Listing {
   readonly #source: PageSource;
-  readonly #moment: Moment;
+  readonly #moment: ReadView;
   readonly #range: KeyRange & { readonly reverse: boolean };
 
-  constructor(source: PageSource, moment: Moment, range: KeyRange & { readonly reverse: boolean }) {
+  constructor(
+    source: PageSource,
+    moment: ReadView,
+    range: KeyRange & { readonly reverse: boolean },
+  ) {
     this.#source = source;
     this.#moment = moment;
     this.#range = range;

@@ -33,7 +33,7 @@ export interface PageSource extends RecordSource {
 }
 
 /** The point-in-time view of the log that a page is built from. */
-export interface Moment {
+export interface ReadView {
   readonly from: number;
   readonly to: number;
   /** Throws if the log has been trimmed or rewritten since, or if the caller has left. */
@@ -51,7 +51,7 @@ export interface Step<Next> {
 }
 
 /** Yields the steps from the start of a page on, and ends if nothing follows. */
-type Walk<Next> = (moment: Moment, limit: number) => AsyncIterable<Step<Next>>;
+type Walk<Next> = (moment: ReadView, limit: number) => AsyncIterable<Step<Next>>;
 
 /** The preferred maximum length of `next`. A longer one may exceed HTTP's header size limit. */
 const handyLengthMax = 1024;
@@ -100,7 +100,7 @@ export async function fillPage<Next extends string | number>(
   }
 }
 
-function momentOf({ log, wait }: PageSource): Moment {
+function momentOf({ log, wait }: PageSource): ReadView {
   log.requireTables();
   const { startOffset: from, endOffset: to, generation } = log.records;
   const check = (): void => {

@@ -13,7 +13,7 @@ import { withoutErasures } from "../../common/holes.js";
 import { countRecords } from "../../common/record.js";
 import type { Append } from "../../machine/command.js";
 import type { ProducerSequence } from "../../machine/producers.js";
-import { repeatAnswer } from "../../replica/proposals.js";
+import { duplicateAnswer } from "../../replica/proposals.js";
 import type { AppendDone, Appended } from "../../replica/proposals.js";
 import type { Replica } from "../../replica/replica.js";
 import type {
@@ -27,8 +27,8 @@ import type {
 import { confirmLead, leaderHint, noLeaderError, notLeaderError } from "../leader.js";
 import {
   awaitEarlier,
+  checkAppendOptions,
   checkBytes,
-  checkTerms,
   cursorStepOf,
   jobReadOf,
   jobStepOf,
@@ -39,7 +39,7 @@ import {
 import { keepsKeys, KeyGuard } from "./key-guard.js";
 import { decidedOutcome, knownOutcome } from "./outcome.js";
 import { addStages, appendAttributes } from "./record-span.js";
-import { checkRepeated } from "./repeated-append.js";
+import { checkDuplicate } from "./repeated-append.js";
 import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";
 import { invalid } from "./log-handle.js";
 import type { LogHandle, ReplicatedLogParts } from "./log-handle.js";
@@ -112,7 +112,7 @@ export class LogAppends {
           return;
         }
         const limits = { deadline: startMs + timeoutMs, signal };
-        checkRepeated(this.#log, append, result)
+        checkDuplicate(this.#log, append, result)
           .then(async () => (isPlain ? result : whenCopied(this.#replica, copies, limits, result)))
           .then(resolve, reject);
       };
@@ -168,7 +168,7 @@ export class LogAppends {
   #repeatOf({ producer }: AppendRequest): Appended | ProglogError | undefined {
     if (producer === undefined || this.#log.isOther) return undefined;
     const repeat = this.#replica.state.repeatOf(producer, this.#log.id);
-    return repeat === undefined ? undefined : repeatAnswer(repeat);
+    return repeat === undefined ? undefined : duplicateAnswer(repeat);
   }
 
   #needsFreshState(request: AppendRequest): boolean {
@@ -204,7 +204,7 @@ export class LogAppends {
     checkBytes(records.length, this.#parts.options);
     const count = countRecords(records, recordBytesMax + framingBytesMax, request.hasDetails);
     if (count === 0) throw invalid("An append needs at least one record.");
-    checkTerms(request);
+    checkAppendOptions(request);
     checkConcern(request);
     return count;
   }

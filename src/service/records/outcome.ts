@@ -11,7 +11,7 @@
  * so any node may report it.
  */
 import { ProglogError } from "../../common/errors.js";
-import type { ProducerSequence, Settlement } from "../../machine/producers.js";
+import type { ProducerSequence, SequenceOutcome } from "../../machine/producers.js";
 import type { Appended } from "../../replica/proposals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { AppendOutcome } from "../api.js";
@@ -83,7 +83,7 @@ function undecidedError(cause: unknown): ProglogError {
   return new ProglogError("cannot-confirm", detail, { cause });
 }
 
-function outcomeOf(settlement: Settlement): AppendOutcome | undefined {
+function outcomeOf(settlement: SequenceOutcome): AppendOutcome | undefined {
   switch (settlement) {
     case "open":
     case "uncertain":

@@ -15,7 +15,7 @@ function tooManyWait(): ProglogError {
   return new ProglogError("unavailable", "Too many reads are waiting for the bucket. Retry.");
 }
 
-export class ColdPlaces {
+export class ColdReadPermits {
   readonly #clock: Clock;
   readonly #limit: Semaphore;
 

@@ -27,7 +27,7 @@ const decodingWorkMax = 4096;
 const emptyHeadersBytes = 2;
 
 /** @throws ProglogError `sequence-reused` if the log has other records under this sequence. */
-export async function checkRepeated(
+export async function checkDuplicate(
   log: LogHandle,
   { records, producer }: Append,
   { offset, count, isDuplicate }: Appended,

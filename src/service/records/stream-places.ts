@@ -46,7 +46,7 @@ export class StreamRefusals {
 }
 
 /** Counts the open streams of one server. */
-export class StreamPlaces {
+export class StreamPermits {
   readonly #refusals: StreamRefusals | undefined;
   readonly #followersMax: number;
   readonly #open = { reads: 0, followers: 0, "filtered followers": 0, appends: 0, relays: 0 };

@@ -73,7 +73,7 @@ export function batchesOf(delivery: Delivery): readonly RecordBatch[] {
 }
 
 /** Consecutive batches, from the offset `from` up to `to`. */
-interface Stretch {
+interface BatchRange {
   readonly batches: RecordBatch[];
   readonly from: number;
   to: number;
@@ -136,7 +136,7 @@ class Tail {
   readonly #members = new Set<Member>();
   readonly #stop = new AbortController();
   /** The batches for the next round. */
-  #pending: Stretch;
+  #pending: BatchRange;
   #restsUntilMs = -Infinity;
   #timer: Timer | undefined;
 

@@ -19,26 +19,26 @@ const sliceCount = 4096;
 /** The cost of a key, in the units of `WorkBudget`. */
 const keyWork = 1 / 16;
 
-interface Underway {
+interface InFlightAppend {
   readonly log: number;
   readonly records: Buffer;
   /** Called when the append is settled. */
   readonly listeners: Set<() => void>;
 }
 
-export class UnderwayKeys {
+export class InFlightKeys {
   readonly #lane: Lane;
   /** The small appends, by log and key. */
-  readonly #byKey = new Map<string, Set<Underway>>();
+  readonly #byKey = new Map<string, Set<InFlightAppend>>();
   /**
    * The other appends, with their keys once these are decoded. The keys are split over several
    * Sets, because growing one huge Set is slow.
    */
-  readonly #large = new Map<Underway, readonly Set<string>[] | undefined>();
+  readonly #large = new Map<InFlightAppend, readonly Set<string>[] | undefined>();
   /** The running calls of `#readAll`, by log. */
   readonly #reading = new Map<number, Promise<void>>();
   /** The appends with conditions, by the name that all attempts of an append share. */
-  readonly #tries = new Map<string, Pick<Underway, "listeners">>();
+  readonly #tries = new Map<string, Pick<InFlightAppend, "listeners">>();
 
   constructor(lane: Lane) {
     this.#lane = lane;
@@ -46,7 +46,7 @@ export class UnderwayKeys {
 
   /** @returns The function to call once it's certain whether the append is applied. */
   add(log: number, records: Buffer): () => void {
-    const append: Underway = { log, records, listeners: new Set() };
+    const append: InFlightAppend = { log, records, listeners: new Set() };
     const names: string[] = [];
     if (records.length > smallBytesMax || this.#byKey.size >= byKeyMax) {
       this.#large.set(append, undefined);
@@ -126,7 +126,7 @@ export class UnderwayKeys {
   }
 }
 
-function untilSettled({ listeners }: Pick<Underway, "listeners">): Blocker {
+function untilSettled({ listeners }: Pick<InFlightAppend, "listeners">): Blocker {
   return (listener) => {
     listeners.add(listener);
     return () => listeners.delete(listener);

@@ -13,7 +13,7 @@
  */
 import { crc32 } from "node:zlib";
 
-import { eachKeyPlace, isHole } from "../../common/record.js";
+import { eachKeySpan, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { StoredRef } from "../commit-log/eviction/remote-segments.js";
 import { DamageError } from "../damage.js";
@@ -31,7 +31,7 @@ const rowBytesMax = (width: KeyWidth): number => 5 + 1 + width.wholeBytesMax + 1
 /** A block with long wide keys has fewer rows. */
 const blockBytesMax = headerBytes + rowsMax * rowBytesMax(narrowKeys);
 
-export class KeyNotes {
+export class SegmentKeysBuilder {
   readonly #width: KeyWidth;
   readonly #blocks: Buffer[] = [];
   readonly #block = Buffer.allocUnsafe(blockBytesMax);
@@ -57,7 +57,7 @@ export class KeyNotes {
       this.#writeVarint(count);
       this.#next = offset + count;
     }
-    eachKeyPlace(records, (start, end, ordinal) => {
+    eachKeySpan(records, (start, end, ordinal) => {
       this.#startRow(offset + ordinal, 0);
       const bytes =
         end - start <= this.#width.wholeBytesMax
@@ -106,7 +106,7 @@ export class KeyNotes {
 }
 
 /** What a block says about the offsets up to `to`. */
-export interface NotedKeys {
+export interface SegmentKeys {
   readonly to: number;
   readonly width: KeyWidth;
   /** By rising offset. */
@@ -116,7 +116,7 @@ export interface NotedKeys {
 }
 
 /** Reads a range of a segment's notes. @returns undefined if they aren't to be used. */
-export type ReadNotes = (ref: StoredRef, range: ByteRange) => Promise<Buffer | undefined>;
+export type ReadKeyBytes = (ref: StoredRef, range: ByteRange) => Promise<Buffer | undefined>;
 
 /**
  * Reads what the notes say from an offset on, a block at a time. It ends before the end of the
@@ -124,11 +124,11 @@ export type ReadNotes = (ref: StoredRef, range: ByteRange) => Promise<Buffer | u
  *
  * @throws DamageError; what `read` throws.
  */
-export async function* notedKeys(
-  read: ReadNotes,
+export async function* readSegmentKeys(
+  read: ReadKeyBytes,
   ref: StoredRef,
   offset: number,
-): AsyncGenerator<NotedKeys, void, undefined> {
+): AsyncGenerator<SegmentKeys, void, undefined> {
   const { name, storeBytes, indexBytes, keysBytes } = ref.stored;
   let [position, from] = [0, ref.baseOffset];
   const damaged = (): DamageError =>
@@ -151,7 +151,7 @@ export async function* notedKeys(
   }
 }
 
-function decodeRows(block: Buffer, offsetMin: number): Omit<NotedKeys, "to" | "width"> {
+function decodeRows(block: Buffer, offsetMin: number): Omit<SegmentKeys, "to" | "width"> {
   const rows: KeyRow[] = [];
   const holes: number[] = [];
   let [at, offset] = [headerBytes, block.readUIntBE(8, 6)];

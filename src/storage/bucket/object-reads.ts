@@ -5,7 +5,7 @@
  * the next ranges ahead of time, but only into room that no other such reader needs. So with many
  * readers, each reads more slowly, and nothing is downloaded twice.
  *
- * Invariants: every read ends within `patienceMs`. A result is a copy, so it keeps no range in
+ * Invariants: every read ends within `readTimeoutMs`. A result is a copy, so it keeps no range in
  * memory.
  */
 import { present } from "../../common/assert.js";
@@ -21,8 +21,8 @@ import type { StoredBytes } from "../commit-log/segment-bytes.js";
 import type { ByteRange } from "./bucket.js";
 import { RangeCache } from "./range-cache.js";
 import type { CachedRange } from "./range-cache.js";
-import { patienceMs, RangeRequests, repeatMs } from "./range-requests.js";
-import { ReadRuns, runIdleMs } from "./read-runs.js";
+import { RangeRequests, readTimeoutMs, repeatMs } from "./range-requests.js";
+import { runIdleMs, SequentialReads } from "./read-runs.js";
 import type { ObjectPart, Span } from "./read-runs.js";
 import { decodeIndex } from "./segment-object.js";
 
@@ -58,7 +58,7 @@ export class ObjectReads implements RemoteSegments {
   /** The size of a range that is read ahead. */
   readonly #strideBytes: number;
   readonly #cache: RangeCache;
-  readonly #runs: ReadRuns;
+  readonly #runs: SequentialReads;
   readonly #requests: RangeRequests;
   #waitingCount = 0;
   #isClosed = false;
@@ -72,7 +72,7 @@ export class ObjectReads implements RemoteSegments {
     this.#strideBytes = pageBytes * Math.max(1, Math.min(ahead.pages, pages));
     const aheadBytes = ahead.count * this.#strideBytes;
     this.#cache = new RangeCache({ bytesMax: cacheBytes, aheadBytes });
-    this.#runs = new ReadRuns(clock, pageBytes);
+    this.#runs = new SequentialReads(clock, pageBytes);
     const makeRoom = this.#makeRoom.bind(this);
     this.#requests = new RangeRequests({ get, clock, cache: this.#cache, makeRoom });
   }
@@ -221,7 +221,7 @@ export class ObjectReads implements RemoteSegments {
     const wake = (error?: Error): void => {
       if (error !== undefined || isThere()) end(error);
     };
-    const timer = this.#clock.setTimer(patienceMs, () => end(this.#tooSlow()));
+    const timer = this.#clock.setTimer(readTimeoutMs, () => end(this.#tooSlow()));
     for (const { readers } of ranges) readers.add(wake);
     this.#waitingCount += 1;
     this.#requests.advance();

@@ -5,7 +5,7 @@
  * read that is larger than the cache, or that would otherwise never get room.
  */
 import type { RemoteIndex } from "../commit-log/eviction/remote-segments.js";
-import type { ReadRun, Span } from "./read-runs.js";
+import type { SequentialRead, Span } from "./read-runs.js";
 
 export interface CachedRange extends Span {
   /** Of its object. */
@@ -73,7 +73,7 @@ export class RangeCache {
   }
 
   /** The ranges that these runs are in, or will soon get to. */
-  wantedBy(runs: readonly ReadRun[]): Set<CachedRange> {
+  wantedBy(runs: readonly SequentialRead[]): Set<CachedRange> {
     const wanted = new Set<CachedRange>();
     for (const { part, last, isLong } of runs) {
       const to = Math.min(part.to, last.to + (isLong ? this.#aheadBytes : 0));

@@ -32,7 +32,7 @@ interface Pending {
 }
 
 /** How long a read waits, and how long a request may take. */
-export const patienceMs = 5000;
+export const readTimeoutMs = 5000;
 export const repeatMs = 1000;
 const requestsMax = 32;
 /** Reading ahead leaves the other places to reads that wait. */
@@ -96,7 +96,7 @@ export class RangeRequests {
       this.#lookAfter(pending, repeatMs);
       const { range, requests } = pending;
       for (const [nth, [request, startMs]] of [...requests].entries()) {
-        const limitMs = nth === 0 ? patienceMs : 2 * repeatMs;
+        const limitMs = nth === 0 ? readTimeoutMs : 2 * repeatMs;
         if (clock.now() - startMs >= limitMs) this.#abort(pending, request);
       }
       if (range.readers.size > 0 && requests.size < 2) this.#line.add(pending);

@@ -17,7 +17,7 @@ export interface ObjectPart extends Span {
 }
 
 /** Reads that have followed each other. */
-export interface ReadRun {
+export interface SequentialRead {
   readonly part: ObjectPart;
   /** Where the first read started. */
   readonly start: number;
@@ -34,11 +34,11 @@ export const runIdleMs = 10_000;
 /** A search by time also takes a few steps, and must not start to read ahead. */
 const longStepCount = 4;
 
-export class ReadRuns {
+export class SequentialReads {
   readonly #clock: Clock;
   readonly #pageBytes: number;
   /** The most recently used one is last. */
-  readonly #runs = new Set<ReadRun>();
+  readonly #runs = new Set<SequentialRead>();
 
   constructor(clock: Clock, pageBytes: number) {
     this.#clock = clock;
@@ -46,7 +46,7 @@ export class ReadRuns {
   }
 
   /** Adds a read to the run that it continues, or to a new one. */
-  note(part: ObjectPart, read: Span): ReadRun {
+  note(part: ObjectPart, read: Span): SequentialRead {
     const usedMs = this.#clock.now();
     for (const run of this.#runs) {
       if (this.#runs.size < runsMax && usedMs - run.usedMs < runIdleMs) break;
@@ -66,8 +66,8 @@ export class ReadRuns {
   }
 
   /** A reader may go back a little, because it couldn't use all that it had read. */
-  #continued(part: ObjectPart, { from }: Span): ReadRun | undefined {
-    let found: ReadRun | undefined;
+  #continued(part: ObjectPart, { from }: Span): SequentialRead | undefined {
+    let found: SequentialRead | undefined;
     for (const run of this.#runs) {
       if (run.part.ref.stored.name !== part.ref.stored.name || run.part.to !== part.to) continue;
       if (from > run.last.to || from < run.last.from - this.#pageBytes / 2) continue;
@@ -88,7 +88,7 @@ export class ReadRuns {
   }
 
   /** The runs that have had a read in this time, and will probably have another. */
-  activeWithin(ms: number): ReadRun[] {
+  activeWithin(ms: number): SequentialRead[] {
     const sinceMs = this.#clock.now() - ms;
     return [...this.#runs].filter(
       (run) =>

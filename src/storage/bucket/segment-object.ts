@@ -24,7 +24,7 @@ import type { DiskFile } from "../disk/disk.js";
 import { frameBytesOf, readHeader } from "../frame.js";
 import type { KeyWidth } from "../keys/key-width.js";
 import { latestTimeOf } from "../record-time.js";
-import { KeyNotes } from "./key-notes.js";
+import { SegmentKeysBuilder } from "./key-notes.js";
 import { checksumBytes, withChecksumInSteps } from "./objects.js";
 
 const markBytes = 32;
@@ -56,7 +56,7 @@ export function objectBytesOf({ storeBytes, indexBytes, keysBytes }: StoredSegme
 /** Makes the object of a segment, in memory. */
 export async function buildSegmentObject(source: SegmentSource): Promise<SegmentObject> {
   const { name, plain, compress, pause } = source;
-  const notes = source.keyWidth && new KeyNotes(source.keyWidth);
+  const notes = source.keyWidth && new SegmentKeysBuilder(source.keyWidth);
   const { index, times } = await describe(source, notes);
   const store = compress === undefined ? [plain] : await compressed(plain, compress);
   const keys = notes?.finish() ?? [];
@@ -74,7 +74,7 @@ function sizeOf(buffers: readonly Buffer[]): number {
 
 async function describe(
   { ref, plain, pause }: SegmentSource,
-  notes: KeyNotes | undefined,
+  notes: SegmentKeysBuilder | undefined,
 ): Promise<{ index: Buffer; times: Pick<StoredSegment, "firstMs" | "lastMs" | "latestMs"> }> {
   const index = new SparseIndex();
   const marks: { -readonly [Field in keyof TimeMark]: number }[] = [];

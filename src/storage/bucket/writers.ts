@@ -15,7 +15,7 @@ import { crc32 } from "node:zlib";
 import type { Random } from "../../common/random.js";
 import type { Checkpoint, WriterRow } from "../checkpoint/checkpoint.js";
 
-export interface Mark {
+export interface WriterMark {
   readonly writer: string;
   readonly index: number;
 }
@@ -44,12 +44,12 @@ export function newWriterId(clusterId: string, random: Random): string {
 }
 
 /** Release 0.4.0 takes the mark for a piece of the name's random part. */
-export function withMark(name: string, { writer, index }: Mark): string {
+export function withMark(name: string, { writer, index }: WriterMark): string {
   return `${name}_${writer}_${index}`;
 }
 
 /** @returns undefined for a name without a mark. */
-export function markOf(name: string): Mark | undefined {
+export function markOf(name: string): WriterMark | undefined {
   const [, writer, index] = /_([0-9a-f]{16})_(\d+)$/.exec(name) ?? [];
   return writer === undefined ? undefined : { writer, index: Number(index) };
 }
@@ -81,12 +81,15 @@ export function historyOf({ clusterId, bucket }: Checkpoint): History {
 }
 
 /** The name of a base has no mark, but from format 5 on, its state ends with its writer. */
-export function markOfBase(base: Checkpoint): Mark | undefined {
+export function markOfBase(base: Checkpoint): WriterMark | undefined {
   const writer = historyOf(base).writers.at(-1)?.id;
   return writer === undefined ? undefined : { writer, index: base.appliedIndex };
 }
 
-export function originOfMark(mark: Mark | undefined, { clusterId, writers }: History): Origin {
+export function originOfMark(
+  mark: WriterMark | undefined,
+  { clusterId, writers }: History,
+): Origin {
   if (mark === undefined) return "unknown";
   if (!mark.writer.startsWith(prefixOf(clusterId))) return "inherited";
   const at = writers.findLastIndex(({ id }) => id === mark.writer);

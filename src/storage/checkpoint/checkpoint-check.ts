@@ -7,7 +7,7 @@
  * acknowledged are gone.
  */
 import { DamageError } from "../damage.js";
-import type { EntryPlaces } from "../raft-log/entry-places.js";
+import type { EntryLocations } from "../raft-log/entry-places.js";
 import type { Checkpoint } from "./checkpoint.js";
 
 type Applied = Pick<Checkpoint, "appliedIndex" | "appliedTerm">;
@@ -42,7 +42,7 @@ export function checkCovered(coveredIndex: number, { appliedIndex }: Applied): v
 }
 
 /** Checks that no entry is missing between the checkpoint and the log. @throws DamageError */
-export function checkFollows(places: EntryPlaces, { appliedIndex }: Applied): void {
+export function checkFollows(places: EntryLocations, { appliedIndex }: Applied): void {
   if (places.isEmpty || places.firstIndex <= appliedIndex + 1) return;
   const missing = `entries ${String(appliedIndex + 1)} to ${String(places.firstIndex - 1)}`;
   throw new DamageError("raft", 0, `${missing} are neither in the log nor in the checkpoint`);
@@ -52,7 +52,10 @@ export function checkFollows(places: EntryPlaces, { appliedIndex }: Applied): vo
  * True if a snapshot replaced this log just before a crash. Then the log ends before the
  * checkpoint, or has a different entry at the checkpoint's index, and its entries are void.
  */
-export function isOvertaken(places: EntryPlaces, { appliedIndex, appliedTerm }: Applied): boolean {
+export function isReplacedBySnapshot(
+  places: EntryLocations,
+  { appliedIndex, appliedTerm }: Applied,
+): boolean {
   if (places.isEmpty || places.firstIndex > appliedIndex) return false;
   return places.at(appliedIndex)?.term !== appliedTerm;
 }

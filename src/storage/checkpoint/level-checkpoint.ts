@@ -28,7 +28,7 @@ import { parseJson } from "../../common/text/parse-json.js";
 import type { Steps } from "../../common/work-budget.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { DamageError, NewerFormatError } from "../damage.js";
-import { levelError } from "../disk/node-disk.js";
+import { levelDbError } from "../disk/node-disk.js";
 import { allSegments, formatOf, formatVersionMax, fromStored, storedRef } from "./checkpoint.js";
 import type {
   Checkpoint,
@@ -72,7 +72,7 @@ const readBytes = 512 * 1024;
 /** Values by key. A damaged one is its error. Only `load` reports it. */
 type Values = Map<string, object>;
 
-export class LevelCheckpointStore implements CheckpointStore {
+export class LevelDbCheckpointStore implements CheckpointStore {
   readonly #path: string;
   readonly #clock: Pick<Clock, "defer"> | undefined;
   #level: Level;
@@ -92,8 +92,8 @@ export class LevelCheckpointStore implements CheckpointStore {
    * @param clock Without a clock, a save doesn't let other work run in between.
    * @throws DamageError; DiskError if the database is locked by another process or can't be opened.
    */
-  static async open(path: string, clock?: Pick<Clock, "defer">): Promise<LevelCheckpointStore> {
-    const store = new LevelCheckpointStore(path, await openLevel(path), clock);
+  static async open(path: string, clock?: Pick<Clock, "defer">): Promise<LevelDbCheckpointStore> {
+    const store = new LevelDbCheckpointStore(path, await openLevel(path), clock);
     try {
       store.#found = await store.#read();
       return store;
@@ -200,7 +200,7 @@ export class LevelCheckpointStore implements CheckpointStore {
     try {
       await batch.write({ sync: true });
     } catch (error) {
-      throw levelError("write", this.#path, error);
+      throw levelDbError("write", this.#path, error);
     }
     this.#saved = lists;
   }
@@ -256,7 +256,7 @@ function faultOf(operation: string, path: string, error: unknown): Error {
   const words = cause instanceof Error ? cause.message : "";
   return /^Corruption|No such file|Invalid argument/.test(words)
     ? new DamageError(path, 0, `the checkpoint is damaged: ${words}`, error)
-    : levelError(operation, path, error);
+    : levelDbError(operation, path, error);
 }
 
 function metaOf(checkpoint: Checkpoint): Meta {

@@ -73,7 +73,7 @@ export const keysPerPage = 256;
 export const keyDigestLength = 16;
 
 /** Consecutive idempotency keys (machine/key-pages.ts, format 8). */
-export interface KeyPageRow {
+export interface IdempotencyPageRow {
   /** Rises by one with each row. */
   readonly page: number;
   /** Of the first key's append. */
@@ -267,7 +267,7 @@ export interface Rows {
   /** In any order, because the state machine sorts them. */
   readonly producers: readonly ProducerRow[];
   /** Oldest first. */
-  readonly keyPages: readonly KeyPageRow[];
+  readonly keyPages: readonly IdempotencyPageRow[];
   /** By rising number. */
   readonly cursors: readonly CursorRow[];
   /** By rising number. */
@@ -437,7 +437,7 @@ export const rowCodecs = Object.entries(codecs) as readonly (readonly [keyof Row
 /** A stored value as JSON. Pages of keys skip the slow search for characters to escape. */
 export function jsonOf(value: object): string {
   if (!("digests" in value)) return JSON.stringify(value);
-  const { digests, appends, ...numbers } = value as KeyPageRow;
+  const { digests, appends, ...numbers } = value as IdempotencyPageRow;
   return `${JSON.stringify(numbers).slice(0, -1)},"digests":"${digests}","appends":"${appends}"}`;
 }
 

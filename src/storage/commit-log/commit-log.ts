@@ -24,7 +24,7 @@
 import { crc32 } from "node:zlib";
 
 import { assert } from "../../common/assert.js";
-import { crc32After } from "../crc32-after.js";
+import { crc32Combine } from "../crc32-after.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { isHole } from "../../common/record.js";
@@ -50,7 +50,6 @@ import type { Rewrite } from "./segment-rewrites.js";
 import {
   Segment,
   bytesIn,
-  draftOf,
   filesOf,
   firstLocalIn,
   isEvicted,
@@ -61,12 +60,13 @@ import {
   sealedFrom,
   segmentId,
   storeName,
+  tempNameOf,
 } from "./segment.js";
-import type { SegmentId, SegmentPlace, SegmentRef } from "./segment.js";
-import { CommitLogShares } from "./shares.js";
+import type { SegmentId, SegmentLocation, SegmentRef } from "./segment.js";
+import { SharedResources } from "./shares.js";
 import type { OpenSegments } from "./shares.js";
 import { SparseIndex } from "./sparse-index.js";
-import { noSurvivors, spanMax } from "./survivors.js";
+import { emptyCompactedBody, spanMax } from "./survivors.js";
 import { TailCache } from "./tail-cache.js";
 import { isTrimmedError, offsetTrimmed, segmentTrimmed } from "./trimmed.js";
 import { WriteBehind } from "./write-behind.js";
@@ -139,7 +139,7 @@ export interface CommitLogParts {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly options: CommitLogOptions;
-  readonly shares: CommitLogShares;
+  readonly shares: SharedResources;
   readonly onFailed: (error: Error) => void;
 }
 
@@ -150,16 +150,16 @@ const padding = Buffer.alloc(8);
 const holeFrame = {
   kind: frameKinds.survivors,
   term: 0,
-  records: noSurvivors,
-  recordsCrc: crc32(noSurvivors),
+  records: emptyCompactedBody,
+  recordsCrc: crc32(emptyCompactedBody),
 };
 
 export class CommitLog {
   readonly evicted: EvictedSegments;
   readonly #disk: Disk;
   readonly #options: CommitLogOptions;
-  readonly #place: SegmentPlace;
-  readonly #shares: CommitLogShares;
+  readonly #place: SegmentLocation;
+  readonly #shares: SharedResources;
   readonly #load: WriteLoad;
   readonly #open: OpenSegments;
   readonly #tail: TailCache;
@@ -204,7 +204,7 @@ export class CommitLog {
     state: CommitLogState,
     options: CommitLogOptions,
     onFailed: (error: Error) => void,
-    shares = new CommitLogShares(options),
+    shares = new SharedResources(options),
   ): Promise<CommitLog> {
     const log = new CommitLog({ disk, clock, options, shares, onFailed });
     await disk.makeDirectory(options.directory);
@@ -408,7 +408,7 @@ export class CommitLog {
     );
     const pad = bytes - frameHeaderBytes - records.length;
     const buffers = pad === 0 ? [header, records] : [header, records, padding.subarray(0, pad)];
-    let checksum = crc32After(crc32(header, segment.checksum), records, recordsCrc);
+    let checksum = crc32Combine(crc32(header, segment.checksum), records, recordsCrc);
     if (pad > 0) checksum = crc32(padding.subarray(0, pad), checksum);
     segment.add({ count, bytes, checksum, body: append });
     this.#endOffset = offset + count;
@@ -691,8 +691,8 @@ export class CommitLog {
     for (const segment of leaving) {
       this.#open.forget(segment);
       segment.retire();
-      // Also delete any unfinished replacement file (`draftOf`) that a crash has left.
-      for (const name of filesOf(segment).flatMap((file) => [draftOf(file), file])) {
+      // Also delete any unfinished replacement file (`tempNameOf`) that a crash has left.
+      for (const name of filesOf(segment).flatMap((file) => [tempNameOf(file), file])) {
         if (names.has(name)) await removeIfThere(this.#disk, `${directory}/${name}`);
       }
       this.#trimmed = this.#trimmed.filter((other) => other !== segment);

@@ -43,7 +43,7 @@ import {
 } from "./segment.js";
 import type { SegmentId, SegmentRef } from "./segment.js";
 import { segmentTrimmed } from "./trimmed.js";
-import { CommitLogShares } from "./shares.js";
+import { SharedResources } from "./shares.js";
 
 /** Called for damage in a segment. */
 export type DamageListener = (segment: SegmentId, damage: DamageError) => void;
@@ -72,7 +72,7 @@ export class CommitLogs {
   /** Rises when a segment is evicted. */
   evictedCount = 0;
   readonly #ports: Ports;
-  readonly #shares: CommitLogShares;
+  readonly #shares: SharedResources;
   /** The states of the named logs that are resting. */
   readonly #resting = new Map<number, LogState>();
   readonly #restingBytes = new WeakMap<LogState, number>();
@@ -111,7 +111,7 @@ export class CommitLogs {
     options: CommitLogsOptions,
     onFailed: (error: Error) => void,
   ): Promise<CommitLogs> {
-    const shares = new CommitLogShares(options);
+    const shares = new SharedResources(options);
     const { segments, startOffset, endOffset, named } = checkpoint;
     const state = { segments, startOffset, endOffset };
     const damaged: [SegmentId, DamageError][] = [];
@@ -129,7 +129,7 @@ export class CommitLogs {
     return logs;
   }
 
-  private constructor(ports: Ports, first: CommitLog, shares: CommitLogShares, saved: Checkpoint) {
+  private constructor(ports: Ports, first: CommitLog, shares: SharedResources, saved: Checkpoint) {
     this.#ports = ports;
     this.default = first;
     this.#shares = shares;

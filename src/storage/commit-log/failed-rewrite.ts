@@ -8,11 +8,11 @@
  */
 import type { RecordBatch } from "../../common/record.js";
 import type { Segment, SegmentRef } from "./segment.js";
-import { batchesIn, removedBy, SurvivorFrames } from "./survivors.js";
+import { batchesIn, CompactedFrames, removedBy } from "./survivors.js";
 import { intactFrames, readableOf } from "./salvage.js";
 
 /** @returns The bytes of the new file; undefined if no old frame is damaged. @throws DiskError */
-export async function remainsOfRewrite(
+export async function salvageRewrite(
   inputs: readonly Segment[],
   output: SegmentRef,
   runs: readonly number[],
@@ -36,7 +36,7 @@ function framesOf(
   output: SegmentRef,
   runs: readonly number[],
 ): Buffer[] {
-  const frames = new SurvivorFrames(output, removedBy(output.baseOffset, runs));
+  const frames = new CompactedFrames(output, removedBy(output.baseOffset, runs));
   for (const batch of batches) {
     frames.skipTo(batch.offset);
     frames.add(batch);

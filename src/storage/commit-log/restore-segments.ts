@@ -9,12 +9,12 @@ import { assert } from "../../common/assert.js";
 import { DamageError, IntactDataError } from "../damage.js";
 import type { Disk } from "../disk/disk.js";
 import { Segment, filesOf, storeName } from "./segment.js";
-import type { SegmentPlace, SegmentRef } from "./segment.js";
+import type { SegmentLocation, SegmentRef } from "./segment.js";
 import { SparseIndex } from "./sparse-index.js";
 
 export interface RestoreParts {
   readonly disk: Disk;
-  readonly place: SegmentPlace;
+  readonly place: SegmentLocation;
   /**
    * Called for a fault in a segment. Throws the error if other members can't repair the segment.
    */

@@ -21,7 +21,7 @@ import { batchesIn, removedBy } from "./survivors.js";
 export type ReadCopy = (position: number, bytes: number) => Promise<Buffer | undefined>;
 
 /** Adjacent frames of a segment: the offsets `from` to before `to`, and where they are stored. */
-export type Stretch = Readonly<Record<"from" | "to" | "position" | "endPosition", number>>;
+export type FrameRange = Readonly<Record<"from" | "to" | "position" | "endPosition", number>>;
 
 /** What a rewrite says about lost records. */
 export interface Loss {
@@ -31,7 +31,7 @@ export interface Loss {
   readonly firstMs: number;
 }
 
-export function wholeOf(ref: SegmentRef, bytes = ref.bytes): Stretch {
+export function wholeOf(ref: SegmentRef, bytes = ref.bytes): FrameRange {
   return { from: ref.baseOffset, to: ref.endOffset, position: 0, endPosition: bytes };
 }
 
@@ -42,7 +42,7 @@ export function unlessDamage(error: unknown): undefined {
 }
 
 /** Copies the readable bytes of a stretch into `plain`, and leaves the others as they are. */
-export async function readInto(plain: Buffer, read: ReadCopy, stretch: Stretch): Promise<void> {
+export async function readInto(plain: Buffer, read: ReadCopy, stretch: FrameRange): Promise<void> {
   for (let { position } = stretch; position < stretch.endPosition;) {
     // A compressed file fails every read that touches a damaged block.
     const bytes = Math.min(stretch.endPosition - position, blockBytes - (position % blockBytes));

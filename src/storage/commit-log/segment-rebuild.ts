@@ -131,7 +131,7 @@ export async function rebuildSegment(parts: RebuildParts): Promise<Rebuilt> {
   return { index, bytesOf };
 }
 
-interface Place {
+interface FramePosition {
   readonly position: number;
   readonly offset: number;
 }
@@ -139,7 +139,7 @@ interface Place {
 async function findFrame(
   windows: readonly Window[],
   ref: SegmentRef,
-  place: Place,
+  place: FramePosition,
 ): Promise<FoundFrame> {
   for (const window of windows) {
     const frame = await window.frame(place);
@@ -174,7 +174,7 @@ class Window {
   }
 
   /** Returns the frame at `position`, if it's intact in this copy and starts at `offset`. */
-  async frame({ position, offset }: Place): Promise<FoundFrame | undefined> {
+  async frame({ position, offset }: FramePosition): Promise<FoundFrame | undefined> {
     const { bytes, endOffset } = this.#ref;
     const header = readHeader(await this.#read(position, frameHeaderBytes), 0);
     if (header === undefined || !isFrameOf(this.#ref, header)) return undefined;

@@ -5,7 +5,7 @@
 import { assert } from "../../common/assert.js";
 import { DiskError, removeIfThere, syncFile } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
-import { draftOf } from "./segment.js";
+import { tempNameOf } from "./segment.js";
 import type { Segment } from "./segment.js";
 import type { SparseIndex } from "./sparse-index.js";
 
@@ -79,7 +79,7 @@ export class SegmentReplacer {
   }
 
   async #replace({ segment, write, swap }: Replacement, signal: AbortSignal): Promise<void> {
-    const draft = draftOf(segment.path);
+    const draft = tempNameOf(segment.path);
     const index = await this.#writeDraft(draft, write, signal);
     await this.#disk.rename(draft, segment.path);
     const fresh = swap(index !== undefined);

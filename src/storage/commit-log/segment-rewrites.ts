@@ -18,13 +18,13 @@ import type { Disk, DiskFile } from "../disk/disk.js";
 import { EntryError } from "../entry-error.js";
 import { writeCompressed } from "./compressed-file.js";
 import type { CompressBlock, CompressedSource } from "./compressed-file.js";
-import { remainsOfRewrite } from "./failed-rewrite.js";
+import { salvageRewrite } from "./failed-rewrite.js";
 import { salvagedBatches } from "./salvage.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { batchesOfSegment } from "./segment-reader.js";
 import type { Segment, SegmentRef } from "./segment.js";
 import type { SparseIndex } from "./sparse-index.js";
-import { removedBy, SurvivorFrames } from "./survivors.js";
+import { CompactedFrames, removedBy } from "./survivors.js";
 import type { WriteBehindOptions, WriteLoad } from "./write-behind.js";
 
 /** Replaces adjacent sealed segments with one that lacks some of their records. */
@@ -172,7 +172,7 @@ export class SegmentRewrites {
 
   async #writeRemains(job: Job, damage: DamageError): Promise<void> {
     const { inputs, output, runs } = job;
-    const remains = await remainsOfRewrite(inputs, output.ref, runs);
+    const remains = await salvageRewrite(inputs, output.ref, runs);
     // The old segments are intact, so the node must stop before it deletes them.
     if (remains === undefined) throw withEntry(job, damage);
     await replaceFile(this.#parts.disk, output.path, remains);
@@ -198,7 +198,7 @@ export class SegmentRewrites {
   async #write(job: Job, file: DiskFile): Promise<SparseIndex> {
     const { inputs, output, runs } = job;
     const { compress } = this.#parts.options;
-    const frames = new SurvivorFrames(output.ref, removedBy(output.baseOffset, runs));
+    const frames = new CompactedFrames(output.ref, removedBy(output.baseOffset, runs));
     const chunks = this.#chunksOf(job, frames);
     const largest = inputs.reduce((one, other) => (other.bytes > one.bytes ? other : one));
     if (compress !== undefined && job.lost === undefined && (await largest.isCompressed())) {
@@ -208,7 +208,7 @@ export class SegmentRewrites {
     throw new DamageError(output.path, 0, "the rewritten segment differs from the leader's");
   }
 
-  async *#chunksOf({ inputs, runs, lost }: Job, frames: SurvivorFrames): Chunks {
+  async *#chunksOf({ inputs, runs, lost }: Job, frames: CompactedFrames): Chunks {
     let takenBytes = 0;
     for (const input of inputs) {
       const source = lost ? salvagedBatches(input, { ...lost, runs }) : batchesOfSegment(input);

@@ -124,7 +124,7 @@ export function segmentOfFile(name: string, log = 0): SegmentId | undefined {
 /**
  * The path of a "draft": a segment's new file while it's written, before it replaces the old one.
  */
-export function draftOf(path: string): string {
+export function tempNameOf(path: string): string {
   return `${path}.repair`;
 }
 
@@ -162,7 +162,7 @@ export function generationOf(segments: readonly SegmentId[]): number {
 }
 
 /** Where a log keeps its segments. */
-export interface SegmentPlace {
+export interface SegmentLocation {
   readonly directory: string;
   readonly log: number;
   /**
@@ -175,7 +175,7 @@ export interface SegmentPlace {
 }
 
 /** False if the segment is too small to benefit from a piece table. */
-export function needsPieces(bytes: number, place: Pick<SegmentPlace, "pieceBytes">): boolean {
+export function needsPieces(bytes: number, place: Pick<SegmentLocation, "pieceBytes">): boolean {
   return bytes > 3 * (place.pieceBytes ?? pieceBytes);
 }
 
@@ -241,7 +241,7 @@ export class Segment {
   #isRetired = false;
   #readerCount = 0;
   readonly #disk: Disk;
-  readonly #place: SegmentPlace;
+  readonly #place: SegmentLocation;
   #index: SparseIndex | undefined;
   #indexing: Promise<SparseIndex> | undefined;
   #pieceFile: PieceFile | undefined;
@@ -256,7 +256,7 @@ export class Segment {
   #plain: SegmentBytes | undefined;
   #ref: SegmentRef | undefined;
 
-  constructor(disk: Disk, place: SegmentPlace, baseOffset: number, index?: SparseIndex) {
+  constructor(disk: Disk, place: SegmentLocation, baseOffset: number, index?: SparseIndex) {
     this.#disk = disk;
     this.#place = place;
     this.baseOffset = baseOffset;
@@ -564,7 +564,7 @@ export class Segment {
    */
   async expand(): Promise<void> {
     if (!(await this.isCompressed())) return;
-    const draft = draftOf(this.path);
+    const draft = tempNameOf(this.path);
     await removeIfThere(this.#disk, draft);
     const file = await this.#disk.create(draft);
     try {

@@ -9,7 +9,7 @@ import type { SparseIndex } from "./sparse-index.js";
 import { TailLimit } from "./tail-cache.js";
 import { WriteLoad } from "./write-behind.js";
 
-export class CommitLogShares {
+export class SharedResources {
   readonly tail: TailLimit;
   readonly open: OpenSegments;
   readonly load = new WriteLoad();

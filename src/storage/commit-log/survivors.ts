@@ -13,7 +13,7 @@
  *
  * A removed offset has the timestamp of the run before it, or else that of the frame.
  *
- * Invariant: every node must get the same bytes from `SurvivorFrames`. So any change of what it
+ * Invariant: every node must get the same bytes from `CompactedFrames`. So any change of what it
  * writes, even of its sizes, needs a new disk format.
  */
 import { crc32 } from "node:zlib";
@@ -29,7 +29,7 @@ import { SparseIndex } from "./sparse-index.js";
 /** A segment spans at most this many offsets, because frames and indexes count them in 32 bits. */
 export const spanMax = 2 ** 32 - 1;
 /** The body of a frame in which no record survives. */
-export const noSurvivors = Buffer.alloc(4);
+export const emptyCompactedBody = Buffer.alloc(4);
 /** A frame is closed once it reaches this size. Reading one record reads its whole frame. */
 const targetBytes = 16 * 1024;
 
@@ -132,7 +132,7 @@ function endRun({ table, run }: OpenFrame): void {
 }
 
 /** Makes the frames of a rewritten segment from the batches of the segments that it replaces. */
-export class SurvivorFrames {
+export class CompactedFrames {
   /** The total size of the frames so far. */
   bytes = 0;
   checksum = 0;

@@ -12,7 +12,7 @@
  * before the call returns. Different calls may complete in any order.
  */
 import type { ErrorCode } from "../../common/errors.js";
-import type { ReadAges } from "./read-ages.js";
+import type { ReadLatency } from "./read-ages.js";
 
 /** Why a disk call failed. Only after `full` may the same call be tried again. */
 export type DiskFault = "full" | "not-found" | "exists" | "locked" | "denied" | "io";
@@ -66,7 +66,7 @@ export interface DiskLock {
 /** A directory tree. Paths are relative to its root, use `/`, and never contain `..`. */
 export interface Disk {
   /** Times the reads, and the opening of files. */
-  readonly readAges: ReadAges;
+  readonly readAges: ReadLatency;
   /**
    * Opens for reading and writing.
    *

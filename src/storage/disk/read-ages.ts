@@ -5,7 +5,7 @@
  * healthy disk under load has one too.
  */
 
-export class ReadAges {
+export class ReadLatency {
   #tick = 0;
   /** The numbers of the reads under way, by the tick at which they started. Oldest first. */
   readonly #counts = new Map<number, number>();

@@ -23,7 +23,7 @@ interface SmallRead {
 }
 
 /** For each read: its descriptor, its position, and its size. The answer says how many are made. */
-type Trip = number[];
+type ReadBatch = number[];
 
 const tripMax = { reads: 64, readBytes: 32 * 1024, ms: 100 };
 /** The thread takes about 20 MB. So it starts only after this many reads have had to queue. */
@@ -137,7 +137,7 @@ export class ReadThread {
       for (const { done } of [...reads.slice(count), ...this.#waiting.splice(0)]) done(false);
     };
     this.#onAnswer = end;
-    const trip: Trip = [];
+    const trip: ReadBatch = [];
     for (const one of reads) trip.push(one.descriptor, one.position, one.target.length);
     thread.ref();
     thread.postMessage(trip);

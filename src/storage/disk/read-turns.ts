@@ -17,7 +17,7 @@ export function readsInFlightMax(sizes: readonly (string | undefined)[]): number
   return threads >= 2 ? threads >> 1 : 1;
 }
 
-export class ReadTurns {
+export class ReadLimiter {
   #freeCount: number;
   readonly #waiting: (() => void)[] = [];
 

@@ -6,7 +6,7 @@
  */
 import { DiskError } from "./disk.js";
 import type { Disk, DiskCallback, DiskFile, DiskLock } from "./disk.js";
-import { ReadAges } from "./read-ages.js";
+import { ReadLatency } from "./read-ages.js";
 
 interface Written {
   readonly from: number;
@@ -23,8 +23,8 @@ interface Content {
   size: number;
 }
 
-export class TrialDisk implements Disk {
-  readonly readAges = new ReadAges();
+export class OverlayDisk implements Disk {
+  readonly readAges = new ReadLatency();
   readonly #real: Pick<Disk, "open" | "list">;
   /** What was opened or created, by directory and name. A directory has no content. */
   readonly #known = new Map<string, Map<string, Content | undefined>>();
@@ -165,7 +165,7 @@ export class TrialDisk implements Disk {
       const from = Math.max(written.from, position);
       const to = Math.min(written.to, position + result.length);
       if (from >= to) continue;
-      if (written.bytes === undefined) throw new TrialLimitError("io", "read", path);
+      if (written.bytes === undefined) throw new OverlayLimitError("io", "read", path);
       written.bytes.copy(result, from - position, from - written.from, to - written.from);
     }
     return result;
@@ -173,7 +173,7 @@ export class TrialDisk implements Disk {
 }
 
 /** A read of bytes that weren't kept. The real disk isn't at fault. */
-export class TrialLimitError extends DiskError {}
+export class OverlayLimitError extends DiskError {}
 
 function placeOf(path: string): Record<"directory" | "name", string> {
   const slash = path.lastIndexOf("/");

@@ -17,7 +17,7 @@ import {
   segmentOfFile,
   storeName,
 } from "../commit-log/segment.js";
-import type { SegmentPlace, SegmentRef } from "../commit-log/segment.js";
+import type { SegmentLocation, SegmentRef } from "../commit-log/segment.js";
 import { SparseIndex } from "../commit-log/sparse-index.js";
 import { DamageError } from "../damage.js";
 import { DiskError, readWholeFile } from "../disk/disk.js";
@@ -99,7 +99,7 @@ function evictedLine(path: string, ref: StoredRef, hasFile: boolean): string {
 async function inspectSegment(
   disk: Disk,
   report: Report,
-  place: SegmentPlace,
+  place: SegmentLocation,
   ref: SegmentRef,
 ): Promise<void> {
   const segment = new Segment(disk, place, ref.baseOffset).sealAs(ref);
@@ -145,7 +145,7 @@ async function readThrough(segment: Segment, path: string, ref: SegmentRef): Pro
 /** An index can be rebuilt, so a problem with it is mentioned but isn't a fault. */
 async function indexNote(
   disk: Disk,
-  { directory }: SegmentPlace,
+  { directory }: SegmentLocation,
   ref: SegmentRef,
 ): Promise<string> {
   try {

@@ -21,11 +21,11 @@ export interface Inspection {
   readonly lines: string[];
   readonly faults: Fault[];
   /** For programs: everything that could be read. */
-  readonly held: HeldState;
+  readonly held: StoredState;
 }
 
 /** The state in the directory, apart from the records. Missing or damaged parts are undefined. */
-export interface HeldState {
+export interface StoredState {
   readonly identity: Identity | undefined;
   readonly checkpoint: Checkpoint | undefined;
   readonly raft: FoundLog | undefined;
@@ -34,7 +34,7 @@ export interface HeldState {
 export class Report implements Inspection {
   readonly lines: string[] = [];
   readonly faults: Fault[] = [];
-  held: HeldState = { identity: undefined, checkpoint: undefined, raft: undefined };
+  held: StoredState = { identity: undefined, checkpoint: undefined, raft: undefined };
   readonly #places = new Set<string>();
 
   say(line: string): void {

@@ -16,7 +16,7 @@ import { join } from "node:path";
 import { checkCovered, checkFollows, checkTerm } from "../checkpoint/checkpoint-check.js";
 import { allSegments } from "../checkpoint/checkpoint.js";
 import type { Checkpoint } from "../checkpoint/checkpoint.js";
-import { LevelCheckpointStore } from "../checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../checkpoint/level-checkpoint.js";
 import { isEvicted } from "../commit-log/segment.js";
 import { DamageError, NewerFormatError } from "../damage.js";
 import { DiskError, readWholeFile, writeAll } from "../disk/disk.js";
@@ -32,7 +32,7 @@ import type { FoundLog } from "../raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../raft-log/raft-log.js";
 import { inspectLogs } from "./inspect-logs.js";
 import { Report } from "./inspect-report.js";
-import type { HeldState, Inspection } from "./inspect-report.js";
+import type { Inspection, StoredState } from "./inspect-report.js";
 
 const checkpointDirectory = "checkpoint";
 const raftDirectory = raftLogDefaults.directory;
@@ -168,9 +168,9 @@ async function scratchWith(copy: string): Promise<NodeDisk> {
 }
 
 async function loadFrom(path: string): Promise<Checkpoint | Error | undefined> {
-  let store: LevelCheckpointStore;
+  let store: LevelDbCheckpointStore;
   try {
-    store = await LevelCheckpointStore.open(path);
+    store = await LevelDbCheckpointStore.open(path);
   } catch (error) {
     const cause = error instanceof Error ? (error.cause ?? error) : error;
     return new Error(`the database can't be opened: ${reasonOf(cause).replaceAll(path, "")}`);
@@ -279,7 +279,10 @@ function summaryOf({ frames }: ScannedFile, bytes: Buffer): string {
 }
 
 /** Checks that the parts fit together, as a start does. */
-async function checkFit(report: Report, { identity, checkpoint, raft }: HeldState): Promise<void> {
+async function checkFit(
+  report: Report,
+  { identity, checkpoint, raft }: StoredState,
+): Promise<void> {
   if (raft === undefined) return;
   const isBare = raft.files.length === 0 && raft.unused.length === 0;
   if (identity?.hasLog === true && isBare) {

@@ -12,7 +12,7 @@ import type { KeyMatch } from "../../common/api/keys.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Semaphore } from "../../common/semaphore.js";
 import type { WorkBudget } from "../../common/work-budget.js";
-import { eachKeyPlace, isHole, rawKeyOf, slicesOf } from "../../common/record.js";
+import { eachKeySpan, isHole, rawKeyOf, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere } from "../disk/disk.js";
@@ -27,7 +27,7 @@ import type { WalkedParts } from "./key-walks.js";
 import type { KeyWidth } from "./key-width.js";
 import { holesIn, liveRows, logReplaced, rewrittenSince } from "./live-rows.js";
 import type { Covered } from "./live-rows.js";
-import { NotedLog } from "./noted-log.js";
+import { EvictedKeys } from "./noted-log.js";
 import { RecentKeys } from "./recent-keys.js";
 import type { MarkedRange } from "./run-file.js";
 
@@ -84,7 +84,7 @@ const keysPerRecord = 64;
 
 function addWork({ count, records }: RecordBatch, width: KeyWidth): number {
   let work = count * rowWork;
-  eachKeyPlace(records, (start, end) => {
+  eachKeySpan(records, (start, end) => {
     if (end - start > width.wholeBytesMax) work += hashWork;
   });
   return work;
@@ -109,7 +109,7 @@ export class KeyIndex {
   /** Callers of `reach`, with the offsets that they wait for. */
   readonly #reaching = new Map<() => void, number>();
   readonly #closing = new AbortController();
-  readonly #noted: NotedLog;
+  readonly #noted: EvictedKeys;
   /** The offset at which `follow` has last failed to read the log. */
   #stuckOffset: number | undefined;
 
@@ -128,7 +128,7 @@ export class KeyIndex {
   private constructor(parts: KeyIndexParts, runs: readonly KeyRun[]) {
     this.#parts = parts;
     this.width = parts.width;
-    this.#noted = new NotedLog(parts, this.#closing.signal);
+    this.#noted = new EvictedKeys(parts, this.#closing.signal);
     this.#runs = runs;
     this.#sequence = nextSequence(runs);
     this.#recent = new RecentKeys(runs.at(-1)?.to ?? parts.log.startOffset, this.width);

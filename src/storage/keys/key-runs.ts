@@ -4,7 +4,7 @@
  */
 import { cutOut, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import type { ReadNotes } from "../bucket/key-notes.js";
+import type { ReadKeyBytes } from "../bucket/key-notes.js";
 import type { StoredRef } from "../commit-log/eviction/remote-segments.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { DamageError } from "../damage.js";
@@ -24,7 +24,7 @@ export interface IndexedLog {
   /** For a log that may have evicted segments. As in `CommitLog`. */
   readonly evicted?: {
     readonly at: (offset: number) => StoredRef | undefined;
-    readonly readKeys: ReadNotes;
+    readonly readKeys: ReadKeyBytes;
   };
 }
 

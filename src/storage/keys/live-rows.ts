@@ -8,7 +8,7 @@ import type { Lane } from "../../common/work-budget.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { rowEnd, rowOffset } from "./key-rows.js";
 import type { IndexedLog } from "./key-runs.js";
-import type { NotedLog } from "./noted-log.js";
+import type { EvictedKeys } from "./noted-log.js";
 
 /** The offsets that a part of an index covers, and the log's generation when it was made. */
 export interface Covered {
@@ -51,7 +51,7 @@ export interface Holes {
 /** Reads the holes that a run may not know. @throws DamageError, DiskError, ProglogError */
 export async function holesIn(
   log: IndexedLog,
-  noted: NotedLog,
+  noted: EvictedKeys,
   run: Covered,
   pace: (work: number) => Promise<void>,
 ): Promise<Holes> {

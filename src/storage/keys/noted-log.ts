@@ -4,27 +4,27 @@
  */
 import { unlessAborted } from "../../common/abort.js";
 import type { RecordBatch } from "../../common/record.js";
-import { notedKeys } from "../bucket/key-notes.js";
-import type { NotedKeys, ReadNotes } from "../bucket/key-notes.js";
+import { readSegmentKeys } from "../bucket/key-notes.js";
+import type { ReadKeyBytes, SegmentKeys } from "../bucket/key-notes.js";
 import { DamageError } from "../damage.js";
 import type { IndexedLog } from "./key-runs.js";
 import { narrowKeys } from "./key-width.js";
 import type { KeyWidth } from "./key-width.js";
 
-interface NotedLogParts {
+interface EvictedKeysParts {
   readonly log: IndexedLog;
   readonly width: KeyWidth;
   readonly onFault: (error: Error) => void;
 }
 
-export class NotedLog {
-  readonly #parts: NotedLogParts;
+export class EvictedKeys {
+  readonly #parts: EvictedKeysParts;
   readonly #signal: AbortSignal;
   /** The objects whose notes are damaged, or have the other width. Each has cost a download. */
   readonly #unusable = new Set<string>();
 
   /** @param signal Ends the waits for the bucket. */
-  constructor(parts: NotedLogParts, signal: AbortSignal) {
+  constructor(parts: EvictedKeysParts, signal: AbortSignal) {
     this.#parts = parts;
     this.#signal = signal;
   }
@@ -35,13 +35,13 @@ export class NotedLog {
    *
    * @throws ProglogError; the signal's reason.
    */
-  async *keysFrom(offset: number): AsyncGenerator<NotedKeys, void, undefined> {
+  async *keysFrom(offset: number): AsyncGenerator<SegmentKeys, void, undefined> {
     const { evicted } = this.#parts.log;
     const ref = evicted?.at(offset);
     if (evicted === undefined || ref === undefined || this.#unusable.has(ref.stored.name)) return;
     try {
-      const read: ReadNotes = async (...asked) => this.#waitFor(evicted.readKeys(...asked));
-      for await (const keys of notedKeys(read, ref, offset)) {
+      const read: ReadKeyBytes = async (...asked) => this.#waitFor(evicted.readKeys(...asked));
+      for await (const keys of readSegmentKeys(read, ref, offset)) {
         // Short keys are the same in both widths.
         if (
           keys.width !== this.#parts.width &&

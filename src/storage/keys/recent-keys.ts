@@ -5,7 +5,7 @@
 import { countBefore } from "../../common/count-before.js";
 import { eachKey } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import type { NotedKeys } from "../bucket/key-notes.js";
+import type { SegmentKeys } from "../bucket/key-notes.js";
 import { encodeRows } from "./key-rows.js";
 import type { KeyRow, KeyWalk } from "./key-rows.js";
 import { markOf } from "./key-run.js";
@@ -72,7 +72,7 @@ export class RecentKeys implements MarkedRange {
   }
 
   /** Adds the keys of the evicted records that come next. Their mark is never compared. */
-  addNoted({ rows, to }: NotedKeys): void {
+  addNoted({ rows, to }: SegmentKeys): void {
     for (const { key, offset } of rows) this.#addRow(key, offset);
     [this.#to, this.#mark] = [to, 0];
   }

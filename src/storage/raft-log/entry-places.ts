@@ -9,7 +9,7 @@
  */
 import { assert, present } from "../../common/assert.js";
 
-export interface EntryPlace {
+export interface EntryLocation {
   /** Sequence of the file. */
   readonly sequence: number;
   readonly position: number;
@@ -23,7 +23,7 @@ const fieldCount = 4;
 const pageOf = (index: number): number => Math.floor(index / pagePlaces);
 const startOf = (index: number): number => fieldCount * (index % pagePlaces);
 
-export class EntryPlaces {
+export class EntryLocations {
   /** The pages of places, keyed by `pageOf(index)`. */
   readonly #pages = new Map<number, Float64Array>();
   #firstIndex = 1;
@@ -42,7 +42,7 @@ export class EntryPlaces {
     return this.#lastIndex < this.#firstIndex;
   }
 
-  at(index: number): EntryPlace | undefined {
+  at(index: number): EntryLocation | undefined {
     if (index < this.#firstIndex || index > this.#lastIndex) return undefined;
     const page = present(this.#pages.get(pageOf(index)), "places are dense");
     const at = startOf(index);
@@ -58,7 +58,7 @@ export class EntryPlaces {
    * Sets the place of an entry. Drops the earlier entry with this index, if there is one, and all
    * entries after it.
    */
-  set(index: number, place: EntryPlace): void {
+  set(index: number, place: EntryLocation): void {
     if (this.isEmpty) {
       this.#firstIndex = index;
       this.#lastIndex = index - 1;

@@ -12,7 +12,7 @@ import { randomInteger } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { DiskError, syncFile, writeAll } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
-import { draftName, encodeRaftFileHeader, raftFileName } from "./raft-file.js";
+import { encodeRaftFileHeader, raftFileName, tempFileName } from "./raft-file.js";
 
 /** An open file of the log. */
 export interface LogFile {
@@ -66,12 +66,12 @@ export class RaftFilePool {
   async clean(): Promise<void> {
     const { directory } = this.#options;
     const names = await this.#disk.list(directory);
-    if (names.includes(draftName)) await this.#disk.remove(this.#draft);
+    if (names.includes(tempFileName)) await this.#disk.remove(this.#draft);
     await this.#disk.syncDirectory(directory);
   }
 
   get #draft(): string {
-    return `${this.#options.directory}/${draftName}`;
+    return `${this.#options.directory}/${tempFileName}`;
   }
 
   /**
@@ -153,7 +153,7 @@ export class RaftFilePool {
 
   async #openDraft(): Promise<DiskFile> {
     const names = await this.#disk.list(this.#options.directory);
-    return names.includes(draftName)
+    return names.includes(tempFileName)
       ? this.#disk.open(this.#draft)
       : this.#disk.create(this.#draft);
   }

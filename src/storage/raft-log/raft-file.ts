@@ -58,7 +58,7 @@ export function sequenceOf(name: string): number | undefined {
 /**
  * The name of the "draft": the file that is being prepared. A leftover one is deleted at startup.
  */
-export const draftName = "next.tmp";
+export const tempFileName = "next.tmp";
 
 export interface RaftFileHeader {
   readonly sequence: number;

@@ -13,7 +13,7 @@ import type { Disk, DiskFile } from "../disk/disk.js";
 import { frameBody, frameBytesOf, frameKinds } from "../frame.js";
 import type { FrameHeader } from "../frame.js";
 import { newerFormatAt } from "../newer-format.js";
-import { EntryPlaces } from "./entry-places.js";
+import { EntryLocations } from "./entry-places.js";
 import {
   checkEnd,
   raftFileHeaderBytes,
@@ -47,7 +47,7 @@ export interface FoundLog {
   /** Files after the active one that have no frames yet, oldest first. */
   readonly unused: { readonly sequence: number; readonly path: string }[];
   hardState: StoredHardState;
-  readonly places: EntryPlaces;
+  readonly places: EntryLocations;
   /** Entries up to this index were replaced by a snapshot's checkpoint. 0 if none were. */
   coveredIndex: number;
   /** The configuration entries in the log, oldest first: the index and the frame's body. */
@@ -126,7 +126,7 @@ function nothingFound(): FoundLog {
     files: [],
     unused: [],
     hardState: { term: 0, vote: "" },
-    places: new EntryPlaces(),
+    places: new EntryLocations(),
     coveredIndex: 0,
     configurations: [],
     timestampMs: 0,

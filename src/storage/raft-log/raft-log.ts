@@ -30,9 +30,9 @@ import {
   frameKinds,
   isBodyValid,
   readHeader,
-  stampPlace,
+  stampLocation,
 } from "../frame.js";
-import type { EntryPlaces } from "./entry-places.js";
+import type { EntryLocations } from "./entry-places.js";
 import { RaftFilePool, zero } from "./raft-file-pool.js";
 import type { LogFile } from "./raft-file-pool.js";
 import { raftFileHeaderBytes } from "./raft-file.js";
@@ -119,7 +119,7 @@ export class RaftLogStore {
   readonly #onSynced: RaftLogPorts["onSynced"];
   readonly #pool: RaftFilePool;
   readonly #onFailed: (error: Error) => void;
-  readonly #places: EntryPlaces;
+  readonly #places: EntryLocations;
   readonly #files: LogFile[] = [];
   #next: LogFile | undefined;
   #preparing: Promise<void> | undefined;
@@ -194,7 +194,7 @@ export class RaftLogStore {
   }
 
   /** Where each entry is stored. */
-  get places(): EntryPlaces {
+  get places(): EntryLocations {
     return this.#places;
   }
 
@@ -294,7 +294,7 @@ export class RaftLogStore {
       const end = start + bytes + queued.frame.length;
       if (queued.startsFile === true) break;
       if (end > active.bytes || (bytes > 0 && bytes >= this.#options.groupBytesMax)) break;
-      stampPlace(queued.frame, active.salt, this.#durablePosition);
+      stampLocation(queued.frame, active.salt, this.#durablePosition);
       this.#noteWritten(queued, active, start + bytes);
       group.push(queued);
       bytes += queued.frame.length;
@@ -654,7 +654,7 @@ export class RaftLogStore {
     const frame = controlFrame(frameKinds.barrier, { key: 0, term: 0 }, Buffer.alloc(0));
     if (active === undefined || this.#position === raftFileHeaderBytes) return;
     if (this.#position + frame.length > active.bytes) return;
-    stampPlace(frame, active.salt, this.#durablePosition);
+    stampLocation(frame, active.salt, this.#durablePosition);
     await writeAll(active.file, this.#position, frame);
     await syncFile(active.file);
   }

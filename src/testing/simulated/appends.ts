@@ -16,11 +16,11 @@ import { RelayStream } from "../../rpc/peer/relay-stream.js";
 import type { RelayLimits } from "../../rpc/peer/relay-stream.js";
 import { produceErrorFrom } from "../../rpc/server/grpc-errors.js";
 import { everyLog } from "../../security/log-scope.js";
-import { isPatient } from "../../service/api.js";
+import { waitsForReplication } from "../../service/api.js";
 import type { AppendAnswer, AppendRequest } from "../../service/api.js";
 import { recordsOf } from "../../service/log-sources.js";
 import { decodeBatchRequest, encodeBatchRequest, separate } from "../../wire/log-codec.js";
-import type { BatchId, BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
+import type { BatchId, BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.js";
 import { hostOf } from "./network.js";
 import { clusterRefusal, SimulatedStream } from "./stream.js";
 import type { StreamParts } from "./stream.js";
@@ -50,7 +50,7 @@ export class SimulatedRelays {
     signal: AbortSignal | undefined,
   ): Promise<AppendAnswer> {
     // Appends that wait for copies have a stream of their own, as between real nodes.
-    const key = `${rpcAddr} ${String(isPatient(request.writeConcern))}`;
+    const key = `${rpcAddr} ${String(waitsForReplication(request.writeConcern))}`;
     const stream = this.#streams.get(key) ?? this.#open(rpcAddr);
     this.#streams.set(key, stream);
     return stream.produce(request, signal);
@@ -66,7 +66,7 @@ export class SimulatedRelays {
   }
 }
 
-interface AppendTerms {
+interface AppendStreamOptions {
   /** True if a node relays the appends. */
   readonly isForwarded?: boolean;
   /** A node of another cluster refuses the stream. */
@@ -87,7 +87,7 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
   #buffered = 0;
   #isOver = false;
 
-  constructor(parts: StreamParts, rpcAddr: string, terms: AppendTerms) {
+  constructor(parts: StreamParts, rpcAddr: string, terms: AppendStreamOptions) {
     super();
     this.#parts = parts;
     this.#stream = new SimulatedStream(parts, hostOf(rpcAddr));
@@ -100,7 +100,7 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     );
   }
 
-  write(message: BatchRequest | Together<BatchRequest>): boolean {
+  write(message: BatchRequest | Multiplexed<BatchRequest>): boolean {
     return separate(message)
       .map((request) => this.#write(request))
       .every(Boolean);
@@ -114,7 +114,7 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     }
     const wire = encodeBatchRequest(request);
     const wait = new AbortController();
-    if (isPatient(concernFrom(request).writeConcern)) this.#patient.set(id, wait);
+    if (waitsForReplication(concernFrom(request).writeConcern)) this.#patient.set(id, wait);
     const answer = this.#stream.ask(
       async (core) => this.#append(core, { id, wire }, wait.signal),
       "append",

@@ -22,7 +22,7 @@ import type {
   JoinRequest,
   NodeIdentity,
 } from "../../service/api.js";
-import type { PeerCalls, PeerTerms } from "../../service/peer-calls.js";
+import type { PeerCalls, PeerRequestOptions } from "../../service/peer-calls.js";
 import { SimulatedRelays } from "./appends.js";
 import type { CallEndpoint } from "./call-endpoint.js";
 import { hostOf } from "./network.js";
@@ -80,7 +80,7 @@ export class SimulatedCalls implements PeerCalls {
     rpcAddr: string,
     name: N,
     request: In<N>,
-    terms: PeerTerms = {},
+    terms: PeerRequestOptions = {},
   ): Promise<Out<N>> {
     const { signal = new AbortController().signal, isForwarded = false } = terms;
     const { kind } = operations[name];

@@ -20,7 +20,7 @@ import type { Random } from "../../common/random.js";
 import { assertDirectoryPath, assertFilePath, parentOf } from "../../storage/disk/disk-path.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "../../storage/disk/disk.js";
-import { ReadAges } from "../../storage/disk/read-ages.js";
+import { ReadLatency } from "../../storage/disk/read-ages.js";
 import { SimulatedDirectory, SimulatedFileSystem, SimulatedInode } from "./file-system.js";
 import type { CrashMode, SimulatedNode } from "./file-system.js";
 
@@ -67,7 +67,7 @@ export interface DiskCall {
 }
 
 /** How a call goes wrong. */
-export interface DiskTrouble {
+export interface InjectedFault {
   readonly fault?: DiskFault;
   /** How long the call takes. */
   readonly delayMs?: number;
@@ -81,7 +81,7 @@ export interface DiskTrouble {
   readonly misdirectedTo?: number;
 }
 
-export type DiskVerdict = "ok" | DiskFault | DiskTrouble;
+export type DiskVerdict = "ok" | DiskFault | InjectedFault;
 
 export interface SimulatedDiskOptions {
   readonly random: Random;
@@ -116,7 +116,7 @@ interface CallHost {
   later(run: () => void): void;
   start<T>(
     call: CallDescription,
-    perform: (trouble: DiskTrouble) => Outcome<T>,
+    perform: (trouble: InjectedFault) => Outcome<T>,
     finish: (outcome: Outcome<T>) => void,
   ): void;
   /**
@@ -214,7 +214,7 @@ class SimulatedFile implements DiskFile {
     });
   }
 
-  #performWrite(position: number, bytes: Buffer, trouble: DiskTrouble): Outcome<undefined> {
+  #performWrite(position: number, bytes: Buffer, trouble: InjectedFault): Outcome<undefined> {
     if (trouble.isDropped === true) return { value: undefined };
     const at = trouble.misdirectedTo ?? position;
     const growth = Math.max(0, at + bytes.length - this.#inode.current.size);
@@ -234,7 +234,7 @@ class SimulatedFile implements DiskFile {
     return { error: new DiskError(fault, "write", this.path) };
   }
 
-  #performSync(sequence: number, trouble: DiskTrouble): Outcome<undefined> {
+  #performSync(sequence: number, trouble: InjectedFault): Outcome<undefined> {
     if (trouble.fault === undefined) {
       this.#inode.sync(sequence);
       return { value: undefined };
@@ -294,7 +294,7 @@ class SimulatedFile implements DiskFile {
 /** An in-memory disk. `crash` ends it and returns a new disk with what has survived. */
 export class SimulatedDisk implements Disk, CallHost {
   readonly random: Random;
-  readonly readAges = new ReadAges();
+  readonly readAges = new ReadLatency();
   /** Maximum size of all files together. */
   capacityBytes: number;
   /** Called before each disk call, to decide whether and how that call goes wrong. */
@@ -518,7 +518,7 @@ export class SimulatedDisk implements Disk, CallHost {
    */
   start<T>(
     call: CallDescription,
-    perform: (trouble: DiskTrouble) => Outcome<T>,
+    perform: (trouble: InjectedFault) => Outcome<T>,
     finish: (outcome: Outcome<T>) => void,
   ): void {
     if (this.#isDead) return;
@@ -655,7 +655,7 @@ function isConcatenation(bytes: Buffer, parts: readonly Buffer[]): boolean {
   return at === bytes.length;
 }
 
-function troubleOf(verdict: "ok" | DiskFault): DiskTrouble {
+function troubleOf(verdict: "ok" | DiskFault): InjectedFault {
   return verdict === "ok" ? {} : { fault: verdict };
 }
 

@@ -299,7 +299,7 @@ export class SimulatedDirectory {
 }
 
 /** One crash: decides which changes survive, and builds the files and directories that remain. */
-class Aftermath {
+class CrashOutcome {
   readonly #mode: CrashMode;
   readonly #random: Random;
   readonly #survivors = new Map<SimulatedNode, SimulatedNode>();
@@ -405,7 +405,7 @@ export class SimulatedFileSystem {
   /** Returns the tree after a crash at this moment. Doesn't change this tree. */
   afterCrash(mode: CrashMode, random: Random): SimulatedFileSystem {
     return new SimulatedFileSystem(
-      new Aftermath(mode, random).directory(this.root),
+      new CrashOutcome(mode, random).directory(this.root),
       this.#sequence,
     );
   }

@@ -10,7 +10,7 @@
 import { ProglogError } from "../../common/errors.js";
 import type { Member, Message, NodeId } from "../../raft/index.js";
 import { isBulk } from "../../replica/transport.js";
-import type { Introduction, Peer, Transport } from "../../replica/transport.js";
+import type { NodeInfo, Peer, Transport } from "../../replica/transport.js";
 import { decodeMessage, encodeMessage } from "../../rpc/peer/raft-codec.js";
 import type { SeededRandom } from "../seeded-random.js";
 import type { Simulation } from "../simulation.js";
@@ -435,11 +435,11 @@ export class SimulatedTransport implements Transport {
   readonly #endpoint: () => Endpoint;
   /** These times are on the routine's timeline, because heartbeats are. */
   readonly #contactMs = new Map<NodeId, number>();
-  readonly #known = new Map<NodeId, Introduction>();
+  readonly #known = new Map<NodeId, NodeInfo>();
   #peers = new Map<NodeId, Peer>();
   #receive: (message: Message) => void = () => undefined;
   #unreachable: (peer: NodeId, isDown?: true) => void = () => undefined;
-  #heard: (member: Introduction) => void = () => undefined;
+  #heard: (member: NodeInfo) => void = () => undefined;
   #isClosed = false;
   #isGreeting = false;
 
@@ -481,7 +481,7 @@ export class SimulatedTransport implements Transport {
   }
 
   /** Called when a peer has dialled this node. */
-  greeted(from: Introduction): void {
+  greeted(from: NodeInfo): void {
     if (this.#isClosed || this.#known.get(from.id) === from) return;
     this.#known.set(from.id, from);
     this.#heard(from);
@@ -496,7 +496,7 @@ export class SimulatedTransport implements Transport {
   }
 
   /** `report` is called when a peer connects, with the addresses that the peer announces. */
-  onPeerAddress(report: (member: Introduction) => void): void {
+  onPeerAddress(report: (member: NodeInfo) => void): void {
     this.#heard = report;
   }
 

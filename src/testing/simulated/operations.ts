@@ -11,7 +11,7 @@ import { bindings } from "../../wire/bindings.js";
 import { callerGone } from "./stream.js";
 import type { SimulatedStream } from "./stream.js";
 
-interface Asked<N extends Name> {
+interface OperationCall<N extends Name> {
   readonly name: N;
   readonly request: In<N>;
   readonly isForwarded: boolean;
@@ -25,7 +25,7 @@ interface Asked<N extends Name> {
  */
 export async function callOver<N extends Name>(
   stream: SimulatedStream,
-  { name, request, isForwarded }: Asked<N>,
+  { name, request, isForwarded }: OperationCall<N>,
   send: (work: (core: NodeCore) => Promise<Buffer>) => Promise<Buffer>,
 ): Promise<Out<N>> {
   const { encodeRequest, decodeRequest, encodeAnswer, decodeAnswer } = bindings[name];

@@ -8,8 +8,8 @@
 import type { NodeCore } from "../../agent/node-core.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { checkMeantCluster } from "../../service/cluster/meant-cluster.js";
-import { withoutStranger } from "../../wire/call-errors.js";
+import { checkClusterId } from "../../service/cluster/meant-cluster.js";
+import { maskForeignCluster } from "../../wire/call-errors.js";
 import type { CallEndpoint } from "./call-endpoint.js";
 import type { Endpoint, SimulatedNetwork } from "./network.js";
 import type { SimulatedProcess } from "./process.js";
@@ -36,10 +36,10 @@ export function callerGone(): ProglogError {
 /** The error of a caller that has named a cluster, if the node doesn't belong to that one. */
 export function clusterRefusal(core: NodeCore, clusterId: string | null): ProglogError | undefined {
   try {
-    if (clusterId !== null) checkMeantCluster(clusterId, core.cluster.identify());
+    if (clusterId !== null) checkClusterId(clusterId, core.cluster.identify());
     return undefined;
   } catch (error) {
-    return withoutStranger(ProglogError.from(error));
+    return maskForeignCluster(ProglogError.from(error));
   }
 }
 

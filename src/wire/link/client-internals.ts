@@ -30,7 +30,7 @@ export interface ExchangeListener {
 }
 
 /** Stands between grpc-js and each stream of a connection. If it throws, the call fails unsent. */
-export type Screen = (
+export type StreamInterceptor = (
   listener: ExchangeListener,
   start: (listener: ExchangeListener) => Exchange,
 ) => Exchange;
@@ -54,9 +54,11 @@ interface Channel {
  *
  * @returns A function to call whenever the client has opened a socket.
  */
-export function onTransport(report: (transport: Transport) => Screen): (client: Client) => void {
-  const screens = new WeakMap<Transport, Screen>();
-  const screenOf = ({ transport }: Subchannel): Screen | undefined => {
+export function onTransport(
+  report: (transport: Transport) => StreamInterceptor,
+): (client: Client) => void {
+  const screens = new WeakMap<Transport, StreamInterceptor>();
+  const screenOf = ({ transport }: Subchannel): StreamInterceptor | undefined => {
     if (transport === null) return undefined;
     if (!screens.has(transport)) screens.set(transport, report(transport));
     return screens.get(transport);
@@ -101,7 +103,7 @@ export function missingBytesOf(call: object): number {
 }
 
 /** The connection and the stream of a call. Both are undefined until the call is sent. */
-export function carrierOf(call: object): Pick<Layer, "transport" | "http2Stream"> {
+export function transportOf(call: object): Pick<Layer, "transport" | "http2Stream"> {
   return layerWith("decoder", call) ?? {};
 }
 

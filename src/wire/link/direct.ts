@@ -13,7 +13,7 @@ import type { Readable } from "node:stream";
 import { status } from "@grpc/grpc-js";
 import type { ChannelOptions, ClientDuplexStream } from "@grpc/grpc-js";
 
-import { carrierOf } from "./client-internals.js";
+import { transportOf } from "./client-internals.js";
 
 const prefixBytes = 5;
 
@@ -99,7 +99,7 @@ export function callDirectly<Request, Response>(
   call: ClientDuplexStream<Request, Response>,
 ): typeof call {
   call.once("metadata", () => {
-    const base: object = carrierOf(call);
+    const base: object = transportOf(call);
     const fields = ["http2Stream", "decoder", "transport", "canPush", "finalStatus"] as const;
     if (!hasFields<ClientCall>(base, [...fields, "cancelWithStatus"])) return;
     const hear = (wire: Buffer): void => {

@@ -12,7 +12,7 @@
 import { status } from "@grpc/grpc-js";
 
 import { statusOfPage, unprocessedText } from "../call-errors.js";
-import type { Screen, Transport } from "./client-internals.js";
+import type { StreamInterceptor, Transport } from "./client-internals.js";
 
 /** What is known of the other side of the connections to one address. */
 export interface Peer {
@@ -20,7 +20,10 @@ export interface Peer {
   streamsMax: number;
 }
 
-export function screenOf({ session, activeCalls }: Transport, peer: Peer): Screen {
+export function streamInterceptorOf(
+  { session, activeCalls }: Transport,
+  peer: Peer,
+): StreamInterceptor {
   let streamsMax = Infinity;
   const noteLimit = (): void => {
     streamsMax = peer.streamsMax = session.remoteSettings.maxConcurrentStreams ?? Infinity;

@@ -20,7 +20,7 @@ import type { Container, PodSpec, PodTemplate, Probe } from "./manifests.js";
 export type Secrets = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 /** The directories of a pod's volumes on this machine, by volume name. */
-export type VolumePlaces = ReadonlyMap<string, string>;
+export type VolumePaths = ReadonlyMap<string, string>;
 
 /** Kubelet ignores the health check of an image, and sends the probes instead. */
 const startContainer = ["run", "--no-healthcheck"];
@@ -30,7 +30,7 @@ export interface PodParts {
   readonly network: string;
   readonly name: string;
   readonly template: PodTemplate;
-  readonly volumes: VolumePlaces;
+  readonly volumes: VolumePaths;
   readonly secrets: Secrets;
   /** Names that resolve to the pod. */
   readonly aliases: readonly string[];

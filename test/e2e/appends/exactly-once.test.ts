@@ -23,7 +23,7 @@ import { handOver } from "../../support/cluster/members.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { heldBy } from "../../support/cluster/workload.js";
-import { Front } from "./exactly-once/fronts.js";
+import { ProxiedNode } from "./exactly-once/fronts.js";
 import { chosenOf, expectRepeats } from "./exactly-once/repeats.js";
 import { CopiesWorkload } from "./exactly-once/workload.js";
 import type { SettledAppend } from "./exactly-once/workload.js";
@@ -47,7 +47,7 @@ const repeatedMax = 80;
 
 let cluster: TestCluster;
 let workload: CopiesWorkload;
-const fronts: Front[] = [];
+const fronts: ProxiedNode[] = [];
 const chance = new Chance(seed);
 /** All appends with a producer are at or below this index of the Raft log. */
 let placedIndex = 0;
@@ -57,7 +57,7 @@ beforeAll(async () => {
   cluster = new TestCluster();
   // Depending on the node that a client asks, writes are redirected or relayed.
   for (const writes of ["redirect", "forward", "redirect"]) {
-    fronts.push(await Front.start(cluster, [...flags, "--follower-writes", writes]));
+    fronts.push(await ProxiedNode.start(cluster, [...flags, "--follower-writes", writes]));
   }
   await cluster.untilVoters(3);
   workload = new CopiesWorkload(fronts, chance);
@@ -76,7 +76,7 @@ async function expectHistory(): Promise<void> {
   expect(check(workload.recorder.history(logs))).toEqual([]);
 }
 
-async function frontOfLeader(): Promise<Front> {
+async function frontOfLeader(): Promise<ProxiedNode> {
   const leader = await cluster.leader();
   const front = fronts.find(({ node }) => node === leader);
   if (front === undefined) throw new Error(`${leader.name} has no front`);
@@ -218,7 +218,7 @@ async function idOf(node: NodeProcess): Promise<string> {
 test("answers stay the same on a node built only from a snapshot, as a learner and as the leader", async () => {
   // After the previous test, no node has the entries any more. The fourth node gets only their
   // effect.
-  const fourth = await Front.start(cluster, [...flags, "--follower-writes", "forward"]);
+  const fourth = await ProxiedNode.start(cluster, [...flags, "--follower-writes", "forward"]);
   fronts.push(fourth);
   await until("the fourth node to catch up", async () => {
     const { members } = await (await cluster.leader()).status();
@@ -251,7 +251,7 @@ test("answers stay the same on a node built only from a snapshot, as a learner a
 });
 
 /** A follower other than this one. */
-async function frontOfFollower(other: Front): Promise<Front> {
+async function frontOfFollower(other: ProxiedNode): Promise<ProxiedNode> {
   const leader = await frontOfLeader();
   const front = fronts.find((each) => each !== leader && each !== other);
   if (front === undefined) throw new Error("there is no follower");

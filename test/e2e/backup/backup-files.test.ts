@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { keepBackup, placeOf } from "../../../src/cli/proglog/backup/backup-place.js";
+import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-place.js";
 import { systemRandom } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import type { EmbeddedNode } from "../../../src/index.js";
@@ -92,7 +92,7 @@ test("a link keeps pointing to the backup, and an empty file is replaced", async
   symlinkSync("target", join(directory, "link"));
   writeFileSync(join(directory, "empty"), "");
   for (const name of ["link", "link", "empty"]) {
-    await keepBackup(placeOf(join(directory, name)), systemRandom, async (sink) => {
+    await keepBackup(locationOf(join(directory, name)), systemRandom, async (sink) => {
       const origin = { clusterId: "old", startOffset: 0, takenMs: 1 };
       return new BackupWriter(sink, systemRandom, origin, { kind: "log", log: undefined }).finish();
     });

@@ -8,7 +8,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { keepBackup, placeOf } from "../../../src/cli/proglog/backup/backup-place.js";
+import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-place.js";
 import { backup } from "../../../src/cli/proglog/backup/backup.js";
 import type { BackupOptions } from "../../../src/cli/proglog/backup/backup.js";
 import { restore } from "../../../src/cli/proglog/backup/restore.js";
@@ -302,7 +302,7 @@ test("logs whose records have all expired keep their ends, also on a node that j
   await backUp("expired-all", { servers, all: true });
   expect(await backUp("expired-short", { servers, logName: "short" })).toMatchObject({ count: 0 });
   // The default log keeps its newest segment for long, so its empty backup is made here.
-  await keepBackup(placeOf(join(directory, "expired-default")), systemRandom, async (sink) => {
+  await keepBackup(locationOf(join(directory, "expired-default")), systemRandom, async (sink) => {
     const origin = { clusterId: "old", startOffset: 3, takenMs: 1 };
     return new BackupWriter(sink, systemRandom, origin, { kind: "log", log: undefined }).finish();
   });

@@ -17,7 +17,7 @@ import { resolveOptions } from "../../../src/agent/options/option-sources.js";
 import type { ClientName } from "../../../src/client/core/calls.js";
 import { partsOf } from "../../../src/client/core/log-base.js";
 import { HttpClient } from "../../../src/client/http.js";
-import { ownLevel } from "../../../src/common/api/levels.js";
+import { ownApiVersion } from "../../../src/common/api/levels.js";
 import { operationNames, operations } from "../../../src/common/api/operations.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
 import { ProglogError } from "../../../src/common/errors.js";
@@ -235,24 +235,27 @@ test("every operation has its level, and declares it unless its callers do witho
   expect(operationNames.filter((name) => Number.isNaN(levelOfCall(name)))).toEqual([]);
   const declared = operationNames.filter((name) => typeof operations[name].needs === "number");
   expect(declared.filter((name) => operations[name].needs !== levelOfCall(name))).toEqual([]);
-  expect(Math.max(...cases.map(({ since }) => since))).toBe(ownLevel);
+  expect(Math.max(...cases.map(({ since }) => since))).toBe(ownApiVersion);
 });
 
 describe.each(["Client", "HttpClient", "HttpClient through a new gateway"])("%s", (way) => {
-  test.each(Array.from({ length: ownLevel - 1 }, (_, at) => at + 1))("level %i", async (level) => {
-    const before = await commitIndex();
-    const wrong: unknown[] = [];
-    for (const now of cases.filter(({ since }) => since > level)) {
-      played = { level, now };
-      const error = await now.send(clients[way] as Client).catch((thrown: unknown) => thrown);
-      const { code, outcome, message } = Object(error) as ProglogError;
-      if (code !== "unsafe-change" || outcome !== "not_applied")
-        wrong.push([now.name, now.field, code, message]);
-    }
-    played = undefined;
-    expect(wrong).toEqual([]);
-    expect([await commitIndex(), typeof before]).toEqual([before, "number"]);
-  });
+  test.each(Array.from({ length: ownApiVersion - 1 }, (_, at) => at + 1))(
+    "level %i",
+    async (level) => {
+      const before = await commitIndex();
+      const wrong: unknown[] = [];
+      for (const now of cases.filter(({ since }) => since > level)) {
+        played = { level, now };
+        const error = await now.send(clients[way] as Client).catch((thrown: unknown) => thrown);
+        const { code, outcome, message } = Object(error) as ProglogError;
+        if (code !== "unsafe-change" || outcome !== "not_applied")
+          wrong.push([now.name, now.field, code, message]);
+      }
+      played = undefined;
+      expect(wrong).toEqual([]);
+      expect([await commitIndex(), typeof before]).toEqual([before, "number"]);
+    },
+  );
 });
 
 test("a gateway reports a level only if its leader does", async () => {
@@ -262,5 +265,5 @@ test("a gateway reports a level only if its leader does", async () => {
     played = undefined;
     return Reflect.get(ticket, "level");
   };
-  expect([await levelAt(8), await levelAt(ownLevel)]).toEqual([undefined, ownLevel]);
+  expect([await levelAt(8), await levelAt(ownApiVersion)]).toEqual([undefined, ownApiVersion]);
 });

@@ -22,7 +22,7 @@ import type { TLSSocket } from "node:tls";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { Surroundings } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/surroundings.js";
 import { systemClock } from "../../../src/common/system.js";
 import { skipWithout } from "../../support/needs.js";
 
@@ -53,7 +53,7 @@ async function run(args: readonly string[], dir = directory) {
     clock: { wallNow: () => nowMs },
     print: (line: string) => void printed.push(line),
     complain: (line: string) => void complained.push(line),
-  } as unknown as Surroundings;
+  } as unknown as ProcessContext;
   const code = await runCommandLine(["certs", ...args, "--dir", dir], surroundings);
   return { code, text: printed.join("\n"), complaint: complained.join("\n") };
 }

@@ -18,16 +18,16 @@ import {
   ensureCertificates,
   keepCertificates,
 } from "../../../src/cli/proglog-node/certs/cluster-certificates.js";
-import { HandClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/hand-clock.js";
 
 const dayMs = 86_400_000;
 
 let dataDir: string;
-let clock: HandClock;
+let clock: ManualClock;
 
 beforeEach(() => {
   dataDir = mkdtempSync(join(tmpdir(), "proglog-cluster-certs-"));
-  clock = new HandClock();
+  clock = new ManualClock();
 });
 
 afterEach(() => {

@@ -10,10 +10,10 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 
 import { runCommandLine } from "../../../src/cli/command-line.js";
 import { exitCodes } from "../../../src/cli/surroundings.js";
-import type { Surroundings } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/surroundings.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
 import { noFormation, writeIdentity } from "../../../src/storage/identity.js";
-import { HandClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/hand-clock.js";
 
 let directory: string;
 
@@ -29,17 +29,17 @@ const never = new Promise<never>(() => undefined);
 
 /** Runs the command, and returns the flags that each node got, apart from its own addresses. */
 async function flagsOf(count: number, more: readonly string[] = []): Promise<string[]> {
-  const surroundings: Partial<Surroundings> = {
+  const surroundings: Partial<ProcessContext> = {
     env: {},
     hostname: "h",
-    clock: new HandClock(),
+    clock: new ManualClock(),
     print: () => undefined,
     complain: () => undefined,
     listenForStop: () => ({ asked: never, forced: never }),
     nodeProgram: ["echo"],
   };
   const args = ["cluster", "--data-dir", directory, "--nodes", String(count), ...more];
-  const code = await runCommandLine(args, surroundings as Surroundings);
+  const code = await runCommandLine(args, surroundings as ProcessContext);
   expect(code).toBe(exitCodes.couldNotRun);
   return Array.from({ length: count }, (_, at) => {
     const log = readFileSync(join(directory, `node-${String(at + 1)}`, "node.log"), "utf8");

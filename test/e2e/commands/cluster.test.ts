@@ -21,7 +21,7 @@ import {
 import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { systemRandom } from "../../../src/common/system.js";
 import type { ClusterStatus } from "../../../src/service/api.js";
-import { LevelCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePorts } from "../../support/cluster/ports.js";
@@ -226,7 +226,7 @@ describe("a cluster on one machine", () => {
     mkdirSync(dataDirectory, { recursive: true });
     const interrupted = await NodeDirectory.open({
       disk: new NodeDisk(dataDirectory),
-      openCheckpoints: async () => LevelCheckpointStore.open(join(dataDirectory, "checkpoint")),
+      openCheckpoints: async () => LevelDbCheckpointStore.open(join(dataDirectory, "checkpoint")),
       random: systemRandom,
       isFounding: false,
     });

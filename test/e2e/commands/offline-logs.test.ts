@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { Surroundings } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/surroundings.js";
 import { systemClock } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import { ask, everything } from "../../formats/answers.js";
@@ -43,7 +43,7 @@ async function run(...args: string[]) {
     readFile: (path: string) => readFileSync(path, "utf8"),
     print: (line: string) => void printed.push(line),
     complain: (line: string) => void complained.push(line),
-  } as unknown as Surroundings;
+  } as unknown as ProcessContext;
   const code = await runCommandLine(args, surroundings);
   return { code, text: printed.join("\n"), complaint: complained.join("\n") };
 }

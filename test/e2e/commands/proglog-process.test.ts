@@ -18,7 +18,7 @@ import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { rowsUnder } from "../../repo/docs/tables.js";
 import { read } from "../../repo/tidy/tree.js";
 import { runWith } from "../../unit/cli/proglog/run-with.js";
-import { HandClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/hand-clock.js";
 
 interface Heard {
   readonly code: number;
@@ -222,7 +222,7 @@ test.each([
   [["consume"], exitCodes.interrupted],
   [["consume", "--follow"], exitCodes.done],
 ])("%j waits for a stuck reader for one second after a signal", async (args, exit) => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const record = new ConsumedRecord({ offset: 0, timestampMs: 0, value: Buffer.alloc(100_000) });
   const client = {
     endOffset: async () => 7,

@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
 import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { Surroundings } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/surroundings.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import { PeerTransport } from "../../../src/rpc/peer/peer-transport.js";
@@ -68,7 +68,7 @@ async function run(args: readonly string[], answer?: string, command = "recover"
             return Promise.resolve(answer);
           },
         }),
-  } as unknown as Surroundings;
+  } as unknown as ProcessContext;
   const code = await runCommandLine([command, ...args], surroundings);
   return { code, printed, text: printed.join("\n"), complaint: complained.join("\n"), asked };
 }

@@ -9,13 +9,13 @@ import { afterAll, expect, test } from "vitest";
 import { nodeOptions } from "../../../src/agent/options/options.js";
 import { runCommandLine } from "../../../src/cli/command-line.js";
 import { ChildNode } from "../../../src/cli/proglog-node/child-node.js";
-import type { Surroundings } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/surroundings.js";
 import { asError, silent } from "../../../src/client/fetch/errors.js";
 import { HttpClient } from "../../../src/client/http.js";
-import { shownValue } from "../../../src/common/shown-value.js";
+import { formatValue } from "../../../src/common/shown-value.js";
 import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { TestAuthority } from "../../support/security/certificates.js";
-import { HandClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/hand-clock.js";
 
 const directory = mkdtempSync(join(tmpdir(), "proglog-secrets-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -36,7 +36,7 @@ async function exitCodeOf(...[, args, env, ...more]: [...Case, ...string[]]): Pr
   const print = (line: string): void => void (output += line);
   const readFile = (): string => JSON.stringify({ tlsKey: key });
   const surroundings = { env, hostname: "h", version: "0", print, complain: print, readFile };
-  const code = await runCommandLine(args, surroundings as unknown as Surroundings);
+  const code = await runCommandLine(args, surroundings as unknown as ProcessContext);
   expect(output).not.toBe("");
   expect([...secrets, ...more].filter((secret) => output.includes(secret))).toEqual([]);
   return code;
@@ -77,7 +77,7 @@ test.each([
 ])("a key as %s isn't printed by config or by an error", async (what, text) => {
   const env = { ...others, PROGLOG_TLS_KEY: text };
   expect(await exitCodeOf(what, ["config"], env, text.slice(70, 110))).toBe(0);
-  const open = (): unknown => new TlsFiles({ ca, cert: text, key }, new HandClock());
+  const open = (): unknown => new TlsFiles({ ca, cert: text, key }, new ManualClock());
   expect(open).toThrow(/^The certificate for TLS [^+]{1,100}$/);
 });
 
@@ -95,7 +95,7 @@ test.each([
   expect(await exitCodeOf("", ["config", "--join", url], {})).toBe(2);
   const errors = [silent(url), asError(new TypeError(`Can't fetch http://${url}/Data`), null)];
   expect(inspect(errors)).not.toContain(token);
-  expect(shownValue([url])).not.toContain(token);
+  expect(formatValue([url])).not.toContain(token);
   expect(() => new HttpClient({ servers: [url] })).toThrow(
     expect.objectContaining({
       code: "invalid-request",

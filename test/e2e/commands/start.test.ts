@@ -10,7 +10,7 @@ import { StartError } from "../../../src/agent/start-error.js";
 import { runCommandLine } from "../../../src/cli/command-line.js";
 import type { LogTarget } from "../../../src/cli/proglog-node/log-output.js";
 import { listenForStop } from "../../../src/cli/proglog-node/stop-request.js";
-import type { Surroundings } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/surroundings.js";
 import type { Clock } from "../../../src/common/clock.js";
 
 /** A clock whose timers only run when the test fires them. */
@@ -48,7 +48,7 @@ interface Settings {
 }
 
 function begin(
-  startNode: Surroundings["startNode"],
+  startNode: ProcessContext["startNode"],
   { isChild = false, hasTerminal = false, writeLog }: Settings = {},
 ): Scene {
   const signals: Scene["signals"] = new EventEmitter();
@@ -208,7 +208,7 @@ describe("a node's process", () => {
         done(undefined, bytes.length);
       });
     };
-    const startNode: Surroundings["startNode"] = async (_options, logger) => {
+    const startNode: ProcessContext["startNode"] = async (_options, logger) => {
       // Four of these lines fit into memory.
       const filler = "x".repeat(1_000_000);
       for (let count = 0; count < 7; count += 1) logger.warn({ filler }, "long-line");

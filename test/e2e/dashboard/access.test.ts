@@ -13,13 +13,13 @@ import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
 import { contrastFaults } from "./contrast.js";
-import { Stage } from "./stage.js";
+import { DashboardFixture } from "./stage.js";
 
 const shop = { name: "shop", right: "write", token: "shop-token-for-tests", logs: ["shop-*"] };
 
 let cluster: TestCluster;
 let gateway: GatewayProcess;
-let stage: Stage;
+let stage: DashboardFixture;
 let page: Page;
 showLogsOnFailure(() => cluster);
 
@@ -32,7 +32,7 @@ beforeAll(async () => {
   node.start();
   gateway = await GatewayProcess.start(cluster.directory, [node.rpcAddr], ["--access-file", file]);
   await gateway.untilReady();
-  stage = new Stage(await openBrowser(), node.httpUrl, bearer("admin"));
+  stage = new DashboardFixture(await openBrowser(), node.httpUrl, bearer("admin"));
   ({ page } = stage);
   await stage.makeQueue("secret");
 });

@@ -8,7 +8,7 @@ import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
 import { contrastFaults } from "./contrast.js";
-import { Stage } from "./stage.js";
+import { DashboardFixture } from "./stage.js";
 
 let cluster: TestCluster;
 showLogsOnFailure(() => cluster);
@@ -23,7 +23,7 @@ test("shows the backup, offloads a log, and says that the bucket is down", async
   const flags = [...server.flags("shown"), "--segment-bytes", "1MiB"];
   const node = await cluster.prepare(flags, { launch: { env: s3Environment } });
   node.start();
-  const stage = new Stage(await openBrowser(), node.httpUrl);
+  const stage = new DashboardFixture(await openBrowser(), node.httpUrl);
   onTestFinished(async () => stage.browser.close());
   const { page } = stage;
   await page.emulateMedia({ reducedMotion: "reduce" });

@@ -17,13 +17,13 @@ import { deadlineMs, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { contrastFaults } from "./contrast.js";
-import { hostile, hostileShown, Stage } from "./stage.js";
+import { DashboardFixture, hostile, hostileShown } from "./stage.js";
 
 const firstRow = "#records tbody tr";
 const appended = "#append [role=status]";
 
 let cluster: TestCluster;
-let stage: Stage;
+let stage: DashboardFixture;
 let page: Page;
 let leader: NodeProcess;
 /** Serves the page, unless a test says otherwise. */
@@ -33,7 +33,7 @@ showLogsOnFailure(() => cluster);
 beforeAll(async () => {
   if (whyNoBrowser !== undefined) return;
   cluster = await TestCluster.start();
-  stage = new Stage(await openBrowser(), "");
+  stage = new DashboardFixture(await openBrowser(), "");
   ({ page } = stage);
 });
 

@@ -7,10 +7,10 @@ import { TestCluster } from "../../support/cluster/harness.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { contrastFaults } from "./contrast.js";
-import { hostile, hostileShown, Stage } from "./stage.js";
+import { DashboardFixture, hostile, hostileShown } from "./stage.js";
 
 let cluster: TestCluster;
-let stage: Stage;
+let stage: DashboardFixture;
 showLogsOnFailure(() => cluster);
 
 beforeAll(async () => {
@@ -18,7 +18,7 @@ beforeAll(async () => {
   cluster = new TestCluster();
   const node = await cluster.prepare([]);
   node.start();
-  stage = new Stage(await openBrowser(), node.httpUrl);
+  stage = new DashboardFixture(await openBrowser(), node.httpUrl);
   await stage.page.emulateMedia({ reducedMotion: "reduce" });
   const session = await stage.page.context().newCDPSession(stage.page);
   await session.send("Emulation.setTimezoneOverride", { timezoneId: "America/St_Johns" });

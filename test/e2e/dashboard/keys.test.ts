@@ -6,10 +6,10 @@ import { TestCluster } from "../../support/cluster/harness.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { contrastFaults } from "./contrast.js";
-import { hostile, hostileShown, Stage } from "./stage.js";
+import { DashboardFixture, hostile, hostileShown } from "./stage.js";
 
 let cluster: TestCluster;
-let stage: Stage;
+let stage: DashboardFixture;
 showLogsOnFailure(() => cluster);
 
 /** It has the characters that an address must escape. */
@@ -20,7 +20,7 @@ beforeAll(async () => {
   cluster = new TestCluster();
   const node = await cluster.prepare([]);
   node.start();
-  stage = new Stage(await openBrowser(), node.httpUrl);
+  stage = new DashboardFixture(await openBrowser(), node.httpUrl);
   await stage.page.emulateMedia({ reducedMotion: "reduce" });
   await stage.send("PUT", "logs/wallets", { keys: true });
   const users = Array.from({ length: 60 }, (_, at) => `user-${100 + at}`);

@@ -31,14 +31,14 @@ import { skipWithout } from "../../support/needs.js";
 import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
 import { brokersOf, kafkaJs } from "../kafka/kafka-cluster.js";
 import { contrastFaults } from "./contrast.js";
-import { hostile, hostileShown, Stage } from "./stage.js";
+import { DashboardFixture, hostile, hostileShown } from "./stage.js";
 
 const shop = { name: "shop", right: "admin", token: "shop-token-for-tests", logs: ["shop-*"] };
 const group = `click stats/${hostile}`;
 const groupView = `groups/${encodeURIComponent(group)}`;
 
 let cluster: TestCluster;
-let stage: Stage;
+let stage: DashboardFixture;
 let page: Page;
 let kafka: Kafka;
 showLogsOnFailure(() => cluster);
@@ -51,7 +51,7 @@ beforeAll(async () => {
   const kafkaAddr = `127.0.0.1:${await freePort()}`;
   const node = await cluster.prepare(["--access-file", file, "--kafka-addr", kafkaAddr]);
   node.start();
-  stage = new Stage(await openBrowser(), node.httpUrl, bearer("admin"));
+  stage = new DashboardFixture(await openBrowser(), node.httpUrl, bearer("admin"));
   ({ page } = stage);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await stage.makeQueue("mails");

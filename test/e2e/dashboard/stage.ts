@@ -51,7 +51,7 @@ const watchMoves = `async (view) => {
   return [...moved];
 }`;
 
-export class Stage {
+export class DashboardFixture {
   readonly browser: Browser;
   readonly page: Page;
   /** The node or gateway that serves the page. */

@@ -9,7 +9,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { invent, tables } from "../../unit/kafka/invented-requests.js";
+import { randomRequest, tables } from "../../unit/kafka/invented-requests.js";
 import { kafkaAddrOf, startKafkaCluster } from "./kafka-cluster.js";
 import { decodeResponse, encodeRequest, framed, RawClient } from "./raw-client.js";
 
@@ -89,7 +89,7 @@ test("well-formed requests with senseless contents get well-formed answers", asy
   // These may wait for long, or never be answered.
   const unwaiting = { waitMs: 0, acks: 1, sessionTimeoutMs: 100, rebalanceTimeoutMs: 1 };
   for (let left = count; left > 0; left -= 1) {
-    const { api, version, request } = invent(random, apis);
+    const { api, version, request } = randomRequest(random, apis);
     if (api.name === "JoinGroup" && left % 8 !== 0) continue;
     const asked = { ...(request as object), ...unwaiting };
     await witness.ask(api, version, asked).catch((cause: unknown) => {

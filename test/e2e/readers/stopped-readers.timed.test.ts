@@ -173,13 +173,13 @@ class StoppedReaders {
   }
 }
 
-interface Pace {
+interface Timing {
   readonly elapsedMs: number;
   readonly processorMs: number;
 }
 
 /** Appends and reads this much data. Returns the time that 100 MB of it took. */
-async function paceOf(readers: Readers, megabytes: number): Promise<Pace> {
+async function paceOf(readers: Readers, megabytes: number): Promise<Timing> {
   const startMs = performance.now();
   const computedMs = processorMs(node.pid);
   await readers.untilRead(await append(megabytes));
@@ -189,7 +189,7 @@ async function paceOf(readers: Readers, megabytes: number): Promise<Pace> {
   };
 }
 
-function textOf({ elapsedMs, processorMs: computedMs }: Pace): string {
+function textOf({ elapsedMs, processorMs: computedMs }: Timing): string {
   return `${Math.round(elapsedMs)} ms, ${Math.round(computedMs)} ms of the node's processor`;
 }
 

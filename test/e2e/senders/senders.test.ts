@@ -14,14 +14,14 @@ import { freePort } from "../../support/cluster/ports.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { bearer, tokenOf } from "../../support/security/tokens.js";
-import { example, startSite } from "./site.js";
+import { example, startFixture } from "./site.js";
 
 const [syslogNg, nginx] = ["/usr/sbin/syslog-ng", "/usr/sbin/nginx"];
 const patiently = { timeout: 60_000, interval: 100 };
-let site: Awaited<ReturnType<typeof startSite>>;
+let site: Awaited<ReturnType<typeof startFixture>>;
 
 beforeAll(async () => {
-  site = await startSite();
+  site = await startFixture();
   await site.run(example("logs create github") + example("logs create app-logs"), site.adminEnv);
   site.save("events.ndjson", '\ufeff{"user":"ada"}\r\n{"user":"bob"}\r\n');
   site.save(

@@ -31,7 +31,7 @@ export function example(part: string): string {
   ).text;
 }
 
-export async function startSite() {
+export async function startFixture() {
   const packages = await installIfOnline(join(import.meta.dirname, "packages"));
   const cluster = new TestCluster();
   const { directory } = cluster;

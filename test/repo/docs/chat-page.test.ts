@@ -4,7 +4,7 @@ import { runInNewContext } from "node:vm";
 
 import { expect, test } from "vitest";
 
-import { HandClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/hand-clock.js";
 import { read } from "../tidy/tree.js";
 
 const script = /<script .*>([^]*)<\/script>/.exec(read("docs/guide/chat-streams.md"))?.[1] ?? "";
@@ -12,7 +12,7 @@ const script = /<script .*>([^]*)<\/script>/.exec(read("docs/guide/chat-streams.
 /** Each stream has a message for each letter, and then hangs. `!` stands for a reload. */
 async function shownAfter(streams: readonly string[]): Promise<string> {
   let shown = "";
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const left = [...streams];
   class EventSource {
     onmessage?: (event: { data: string }) => void;

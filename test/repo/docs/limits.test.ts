@@ -158,7 +158,7 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "Raft log that": of("service/bucket/limits", "heldBytesMax"),
   "requests of a node": of("storage/bucket/range-requests", "requestsMax"),
   "reads that need": of("storage/bucket/object-reads", "waitingMax"),
-  "time for such a read": of("storage/bucket/range-requests", "patienceMs"),
+  "time for such a read": of("storage/bucket/range-requests", "readTimeoutMs"),
 };
 
 const flagIn = (limit: string): string | undefined => /\(`--([a-z-]+)`\)/.exec(limit)?.[1];

@@ -8,7 +8,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { BucketRequest, BucketVerdict } from "../../../src/testing/simulated/bucket.js";
 import type { World } from "../world.js";
 import type { BucketPlan } from "./plan.js";
-import type { Site } from "./site.js";
+import type { SharedStore } from "./site.js";
 
 /** Share of the requests of a restore or of a later cluster that fail. */
 const guestFaultRate = 0.02;
@@ -24,13 +24,13 @@ export class BucketFaults {
   readonly barred = new Set<string>();
   readonly #world: World;
   readonly #plan: BucketPlan;
-  readonly #site: Site;
+  readonly #site: SharedStore;
   readonly #random: SeededRandom;
   readonly #seen = new Set<string>();
   readonly #read = new Set<string>();
   #isOver = (): boolean => true;
 
-  constructor(world: World, plan: BucketPlan, site: Site) {
+  constructor(world: World, plan: BucketPlan, site: SharedStore) {
     this.#world = world;
     this.#plan = plan;
     this.#site = site;

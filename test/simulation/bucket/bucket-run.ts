@@ -16,12 +16,12 @@ import { BucketFaults } from "./bucket-faults.js";
 import { ClusterObjects } from "./cluster-objects.js";
 import { Copy } from "./copy.js";
 import { decay } from "./decay.js";
-import { Heir } from "./heir.js";
-import type { HeirParts } from "./heir.js";
+import { RestoredCluster } from "./heir.js";
+import type { RestoredClusterParts } from "./heir.js";
 import type { BucketPlan, Mishap } from "./plan.js";
 import { Restores } from "./restores.js";
 import type { StillSource } from "./restores.js";
-import { Site } from "./site.js";
+import { SharedStore } from "./site.js";
 
 /** As it is before any run watches it. */
 const plainApply = Reflect.get(StateMachine.prototype, "apply");
@@ -34,7 +34,7 @@ interface ReadBack {
 }
 
 export class BucketRun {
-  readonly site: Site;
+  readonly site: SharedStore;
   readonly faults: BucketFaults;
   /** Of the cluster that the programs use. */
   objects: ClusterObjects;
@@ -64,7 +64,7 @@ export class BucketRun {
     this.#random = new SeededRandom(world.plan.seed, "bucket run");
     this.#clock = new SimulatedProcess(world.simulation);
     this.#restores = new Restores(world, ledger);
-    this.site = new Site(world);
+    this.site = new SharedStore(world);
     this.faults = new BucketFaults(world, plan, this.site);
     this.objects = new ClusterObjects(world, this.site, world.nodes);
     this.#clusters = [this.objects];
@@ -224,8 +224,8 @@ export class BucketRun {
     this.#world.count("twins");
   }
 
-  async #found(parts: HeirParts): Promise<Heir> {
-    const heir = new Heir(this.#world, parts);
+  async #found(parts: RestoredClusterParts): Promise<RestoredCluster> {
+    const heir = new RestoredCluster(this.#world, parts);
     this.#clusters.push(heir.objects);
     this.awaited = `${parts.name} doesn't lead`;
     while (!heir.isLeader) await sleep(this.#clock, lookMs);

@@ -11,7 +11,7 @@ import { segmentPath } from "../../../src/storage/commit-log/segment.js";
 import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
 import type { World } from "../world.js";
 import { baseFolderOf, journalEntriesOf, reachOf } from "./contents.js";
-import type { Site } from "./site.js";
+import type { SharedStore } from "./site.js";
 
 export class ClusterObjects {
   /** Empty once the cluster is lost. */
@@ -21,13 +21,18 @@ export class ClusterObjects {
   /** The last entry that a leader has reported as uploaded. */
   uploadedIndex = 0;
   readonly #world: World;
-  readonly #site: Site;
+  readonly #site: SharedStore;
   /** The last entry after which a segment had each object, by name. */
   readonly #namedUntil = new Map<string, number>();
   /** For each rewritten segment, by path: the entries after which its log had it. */
   readonly #versions = new Map<string, { readonly from: number; to: number; isEvicted: boolean }>();
 
-  constructor(world: World, site: Site, nodes: readonly SimulatedNode[], state = emptyCheckpoint) {
+  constructor(
+    world: World,
+    site: SharedStore,
+    nodes: readonly SimulatedNode[],
+    state = emptyCheckpoint,
+  ) {
     this.#world = world;
     this.#site = site;
     this.nodes = nodes;

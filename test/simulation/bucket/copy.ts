@@ -19,7 +19,7 @@ import type { BucketRun } from "./bucket-run.js";
 import { killLeader } from "./decay.js";
 import { concerns } from "./excuses.js";
 import type { Restores } from "./restores.js";
-import { Scribe, scribeLog } from "./scribe.js";
+import { backgroundLog, BackgroundWriter } from "./scribe.js";
 import { copyPrefix } from "./site.js";
 
 export class Copy {
@@ -48,8 +48,8 @@ export class Copy {
 
   async run(): Promise<void> {
     const [world, run, random] = [this.#world, this.#run, this.#random];
-    const scribe = new Scribe(world, world.network, "scribe");
-    const rival = new Scribe(world, this.#network, "rival");
+    const scribe = new BackgroundWriter(world, world.network, "scribe");
+    const rival = new BackgroundWriter(world, this.#network, "rival");
     const hasBackup = world.plan.options.backupKeepMs > 0;
     const isFirst = hasBackup && random.chance(0.7);
     await scribe.begin();
@@ -77,7 +77,7 @@ export class Copy {
     await this.#cure(scribe);
   }
 
-  async #cure(scribe: Scribe): Promise<void> {
+  async #cure(scribe: BackgroundWriter): Promise<void> {
     const { site } = this.#run;
     this.#run.beginStage("the backup doesn't come back after a copy");
     for (const key of site.ofCopies) site.store.lose(key);
@@ -88,7 +88,7 @@ export class Copy {
   }
 
   /** Waits for a marker of an entry that the copy lacks. The original may fill no segment. */
-  async #untilMarked(scribe: Scribe): Promise<void> {
+  async #untilMarked(scribe: BackgroundWriter): Promise<void> {
     const { site, objects } = this.#run;
     const ends = this.#world.nodes.map(({ life }) => life?.core.replica.status().lastIndex ?? 0);
     const folder = `${objects.clusterId}/markers/`;
@@ -100,7 +100,7 @@ export class Copy {
   }
 
   /** Tries to reach a moment at which the bucket has a segment whose entry is still to come. */
-  async #untilUnderWay(scribe: Scribe): Promise<void> {
+  async #untilUnderWay(scribe: BackgroundWriter): Promise<void> {
     const { site, objects } = this.#run;
     const count = (): number => site.store.keys(`${objects.clusterId}/segments/`).length;
     await scribe.write(3);
@@ -109,7 +109,7 @@ export class Copy {
     if (count() > before) this.#world.count("copies during an upload");
   }
 
-  async #untilUploaded(scribe: Scribe): Promise<void> {
+  async #untilUploaded(scribe: BackgroundWriter): Promise<void> {
     const { objects } = this.#run;
     await scribe.write(9);
     const { appliedIndex } = objects.state;
@@ -169,7 +169,7 @@ export class Copy {
 
 /** Of the log that both clusters write. Repeated erasures may add to the others. */
 function printOf(state: Checkpoint): string {
-  const log = state.named?.logs.find(({ row }) => row.name === scribeLog)?.row.log;
+  const log = state.named?.logs.find(({ row }) => row.name === backgroundLog)?.row.log;
   const refs = allSegments(state).filter((ref) => ref.log === log && ref.bytes > 0);
   return refs.map((ref) => `${ref.baseOffset}-${ref.endOffset}:${ref.checksum}`).join();
 }

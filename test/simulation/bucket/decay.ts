@@ -13,7 +13,7 @@ import type { World } from "../world.js";
 import type { BucketRun } from "./bucket-run.js";
 import { giveUp, lostSegments } from "./giving-up.js";
 import type { Restores } from "./restores.js";
-import { Scribe } from "./scribe.js";
+import { BackgroundWriter } from "./scribe.js";
 
 export async function decay(
   world: World,
@@ -22,7 +22,7 @@ export async function decay(
   ledger: Ledger,
 ): Promise<void> {
   const random = new SeededRandom(world.plan.seed, "decay");
-  const scribe = new Scribe(world, world.network, "scribe");
+  const scribe = new BackgroundWriter(world, world.network, "scribe");
   const { site, objects } = run;
   await scribe.begin();
   // A check reads all that is there, so a loss is what it could overlook.
@@ -71,7 +71,7 @@ async function readBackAfter(
     run,
     random,
     scribe,
-  }: { world: World; run: BucketRun; random: SeededRandom; scribe: Scribe },
+  }: { world: World; run: BucketRun; random: SeededRandom; scribe: BackgroundWriter },
 ): Promise<BucketRun["readBacks"][number]> {
   run.awaited = `no read-back ends that began after entry ${index}`;
   for (;;) {

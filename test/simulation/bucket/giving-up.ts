@@ -8,13 +8,13 @@ import type { Ledger } from "../model/ledger.js";
 import type { World } from "../world.js";
 import type { BucketRun } from "./bucket-run.js";
 import type { Source } from "./restores.js";
-import type { Scribe } from "./scribe.js";
+import type { BackgroundWriter } from "./scribe.js";
 
 interface GivingUpParts {
   readonly world: World;
   readonly run: BucketRun;
   readonly ledger: Ledger;
-  readonly scribe: Scribe;
+  readonly scribe: BackgroundWriter;
   /** May kill the leader. */
   readonly disturb: () => Promise<void>;
 }

@@ -14,24 +14,24 @@ import type { World } from "../world.js";
 import { ClusterObjects } from "./cluster-objects.js";
 import { logsOf, recordsIn } from "./restored.js";
 import type { HeldRecord } from "./restored.js";
-import type { Site } from "./site.js";
+import type { SharedStore } from "./site.js";
 
-export interface HeirParts {
+export interface RestoredClusterParts {
   readonly name: string;
-  readonly site: Site;
+  readonly site: SharedStore;
   readonly disk: SimulatedDisk;
   readonly state: Checkpoint;
   /** The records that it starts with, by log. */
   readonly records: ReadonlyMap<number, readonly HeldRecord[]>;
 }
 
-export class Heir {
+export class RestoredCluster {
   readonly objects: ClusterObjects;
   readonly #world: World;
-  readonly #parts: HeirParts;
+  readonly #parts: RestoredClusterParts;
   readonly #node: SimulatedNode;
 
-  constructor(world: World, parts: HeirParts) {
+  constructor(world: World, parts: RestoredClusterParts) {
     const { simulation, plan } = world;
     const { name, site, disk } = parts;
     const random = new SeededRandom(plan.seed, name);

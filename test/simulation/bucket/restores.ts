@@ -25,9 +25,9 @@ import { toolOn } from "../succession/offline-tool.js";
 import type { World } from "../world.js";
 import { journalEntriesOf, reachOf, storedBytes } from "./contents.js";
 import { concerns } from "./excuses.js";
-import type { HeirParts } from "./heir.js";
+import type { RestoredClusterParts } from "./heir.js";
 import { differenceOf, heldRecords, logsOf } from "./restored.js";
-import type { Site } from "./site.js";
+import type { SharedStore } from "./site.js";
 
 /** The original cluster after one of its entries. */
 export interface Past {
@@ -38,7 +38,7 @@ export interface Past {
 
 /** A bucket, and the original's state when the restore starts. */
 export interface Source {
-  readonly site: Site;
+  readonly site: SharedStore;
   readonly state: Checkpoint;
 }
 
@@ -55,7 +55,7 @@ interface Goal {
   readonly reach: number;
 }
 
-type Founded = Omit<HeirParts, "name">;
+type Founded = Omit<RestoredClusterParts, "name">;
 
 export class Restores {
   /** By index. */
@@ -239,7 +239,7 @@ export class Restores {
   }
 
   /** Recovers from a node that is down, and whose entries are all committed. */
-  async recover(site: Site, node: SimulatedNode): Promise<Founded> {
+  async recover(site: SharedStore, node: SimulatedNode): Promise<Founded> {
     const { disk } = node;
     const { formerClusterId } = await recover({
       ...toolOn(this.#world, disk, this.#random),

@@ -1,8 +1,8 @@
 /** A program that keeps a cluster uploading, after the programs of the model have ended. */
-import { PartedClient } from "../../../src/client/client.js";
+import { InternalClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
 import type { AcceptDamageOptions } from "../../../src/client/core/keys/damage.js";
-import { Hold } from "../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../src/client/core/open-calls.js";
 import type { DamageReport } from "../../../src/common/api/damage.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
@@ -12,9 +12,9 @@ import type { SimulatedNetwork } from "../../../src/testing/simulated/network.js
 import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { World } from "../world.js";
 
-export const scribeLog = "chronicle";
+export const backgroundLog = "chronicle";
 
-export class Scribe {
+export class BackgroundWriter {
   readonly #name: string;
   readonly #clock: SimulatedProcess;
   readonly #random: SeededRandom;
@@ -27,13 +27,13 @@ export class Scribe {
     const random = new SeededRandom(world.plan.seed, name);
     const servers = world.nodes.map(({ host }) => `${host}:8400`);
     const channels = new SimulatedChannels({ network, host: name, process: clock });
-    const hold = new Hold();
+    const hold = new ProcessKeepAlive();
     hold.release();
     this.#name = name;
     this.#clock = clock;
     this.#random = random;
     this.#recordBytes = world.plan.options.segmentBytes / 3;
-    this.#client = new PartedClient(
+    this.#client = new InternalClient(
       { servers, clock, random, requestTimeoutMs: 1000, deliveryTimeoutMs: 3000 },
       { channels, hold, attend: async (work) => work },
     );
@@ -43,7 +43,7 @@ export class Scribe {
   async begin(): Promise<void> {
     const localBytes = this.#random.pick([0, 1]);
     const retentionBytes = this.#random.pick([0, 0, Math.ceil(8 * this.#recordBytes)]);
-    await this.#client.createLog(scribeLog, { localBytes, retentionBytes }).catch(passOver);
+    await this.#client.createLog(backgroundLog, { localBytes, retentionBytes }).catch(passOver);
     await this.write(6);
   }
 
@@ -51,7 +51,7 @@ export class Scribe {
     for (let left = count; left > 0; left -= 1) {
       this.#count += 1;
       const value = `${this.#name} ${this.#count}`.padEnd(this.#recordBytes, ".");
-      await this.#client.log(scribeLog, { create: true }).produceBatch([value]).catch(passOver);
+      await this.#client.log(backgroundLog, { create: true }).produceBatch([value]).catch(passOver);
       await this.pause(this.#random.exponential(50));
     }
   }

@@ -17,7 +17,7 @@ const ownKey = /^([\da-f-]{36})\/(?:segments|journal|bases|markers|probes)\//;
 /** The caller's name of a node's copy is this, and the node's name. */
 export const copyPrefix = "copy of ";
 
-export class Site {
+export class SharedStore {
   readonly store: SimulatedStore;
   readonly clusters: ClusterObjects[] = [];
   /** The objects that the simulator has damaged or removed. */
@@ -74,8 +74,8 @@ export class Site {
   }
 
   /** Another site with the objects that this one has now. */
-  copy(): Site {
-    const site = new Site(this.#world);
+  copy(): SharedStore {
+    const site = new SharedStore(this.#world);
     for (const key of this.store.keys()) site.store.plant(key, this.store.read(key));
     for (const key of this.spoiled) site.spoiled.add(key);
     for (const key of this.#failing) site.#failing.add(key);

@@ -15,7 +15,7 @@ import type {
   ReadOperation,
   ReadResult,
 } from "./history.js";
-import { lies } from "./lies.js";
+import { anomalies } from "./lies.js";
 import { RandomHistory } from "./random-history.js";
 import { Chance } from "./random.js";
 import type { Violation, ViolationKind } from "./violations.js";
@@ -418,7 +418,7 @@ describe("random histories", () => {
     );
   });
 
-  test.each(lies)("are rejected if $name", ({ kind, tell }) => {
+  test.each(anomalies)("are rejected if $name", ({ kind, tell }) => {
     let told = 0;
     assertProperty(
       property(integer(), (seed) => {

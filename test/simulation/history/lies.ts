@@ -7,7 +7,7 @@
 import type { AppendAttempt, FinalLog, History, ReadOperation } from "./history.js";
 import type { ViolationKind } from "./violations.js";
 
-export interface Lie {
+export interface Anomaly {
   readonly name: string;
   readonly kind: ViolationKind;
   readonly tell: (history: History, pick: Pick) => History | undefined;
@@ -74,7 +74,7 @@ function knownBefore(history: History, at: number): number {
   return end;
 }
 
-const liesAboutLogs: Lie[] = [
+const liesAboutLogs: Anomaly[] = [
   {
     name: "an acknowledged record is lost, with all records after it",
     kind: "lost",
@@ -134,7 +134,7 @@ const liesAboutLogs: Lie[] = [
   },
 ];
 
-const liesAboutWrites: Lie[] = [
+const liesAboutWrites: Anomaly[] = [
   {
     name: "a record is in the log twice",
     kind: "duplicate",
@@ -218,7 +218,7 @@ const liesAboutWrites: Lie[] = [
   },
 ];
 
-const liesAboutTime: Lie[] = [
+const liesAboutTime: Anomaly[] = [
   {
     name: "an earlier record was sent after a later one was acknowledged",
     kind: "real-time",
@@ -289,4 +289,8 @@ const liesAboutTime: Lie[] = [
   },
 ];
 
-export const lies: readonly Lie[] = [...liesAboutLogs, ...liesAboutWrites, ...liesAboutTime];
+export const anomalies: readonly Anomaly[] = [
+  ...liesAboutLogs,
+  ...liesAboutWrites,
+  ...liesAboutTime,
+];

@@ -15,7 +15,7 @@ import type { Plan } from "../plan.js";
 import type { World } from "../world.js";
 import { fillDisks, withFillingDisks } from "./filling-disks.js";
 import { SteadyWork } from "./steady-work.js";
-import { troubleMinority, withTroubledMinority } from "./troubled-minority.js";
+import { breakMinority, withFaultyMinority } from "./troubled-minority.js";
 
 /** The longest gap for each voter with a fault, because each of them may get the lead once. */
 const gapMsPerFault = 30_000;
@@ -52,7 +52,7 @@ export function withLastingFaults(plan: Plan, random: SeededRandom, nodeCount?: 
       checkpointBytes: 32 * 1024,
     },
   };
-  const endings = [withFillingDisks, withTroubledMinority, () => lasting];
+  const endings = [withFillingDisks, withFaultyMinority, () => lasting];
   return present(endings[plan.seed % endings.length], "each seed has an ending")(lasting, random);
 }
 
@@ -66,7 +66,7 @@ export async function endure(world: World): Promise<void> {
   network.faults = goodLink;
   while (voterCount() < Math.min(nodes.length, world.plan.options.voters)) await sleep(clock, 200);
   if (world.plan.fillsDisks === true) return fillDisks(world, clock);
-  if (world.plan.troublesMinority === true) return troubleMinority(world, clock);
+  if (world.plan.troublesMinority === true) return breakMinority(world, clock);
   const faultyCount = random.integer(1, Math.floor((voterCount() - 1) / 2));
   const work = new SteadyWork(world, clock);
   await work.start();

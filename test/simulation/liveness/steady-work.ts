@@ -1,7 +1,7 @@
 /** A program that keeps appending and running jobs, with a client's default timeouts. */
-import { PartedClient } from "../../../src/client/client.js";
+import { InternalClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
-import { Hold } from "../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../src/client/core/open-calls.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
@@ -77,11 +77,11 @@ export class SteadyWork {
 /** A client with default options, which reaches all nodes. */
 export function steadyClient(world: World, clock: SimulatedProcess): Client {
   const { network, nodes } = world;
-  const hold = new Hold();
+  const hold = new ProcessKeepAlive();
   hold.release();
   const servers = nodes.map(({ host }) => `${host}:8400`);
   const channels = new SimulatedChannels({ network, host: "steady", process: clock });
-  return new PartedClient(
+  return new InternalClient(
     { servers, clock, random: world.randomOfCluster("steady work") },
     { channels, hold, attend: async (work) => work },
   );

@@ -26,7 +26,7 @@ const loads = ["appends", "conditional appends", "due jobs", "nothing"] as const
 const diskTroubles = ["hung", "hung syncs", "hung reads", "slow writes", "slow reads"] as const;
 
 /** The default timeouts. So few keys stay in memory that a conditional append has to read. */
-export function withTroubledMinority(plan: Plan, random: SeededRandom): Plan {
+export function withFaultyMinority(plan: Plan, random: SeededRandom): Plan {
   const timeouts = { electionTimeoutMs: 600, heartbeatMs: 60 };
   const nodeCount = plan.nodeCount === 3 ? random.pick([3, 5]) : plan.nodeCount;
   return {
@@ -39,7 +39,7 @@ export function withTroubledMinority(plan: Plan, random: SeededRandom): Plan {
 }
 
 /** Runs on a cluster that is whole and at rest. */
-export async function troubleMinority(world: World, clock: SimulatedProcess): Promise<void> {
+export async function breakMinority(world: World, clock: SimulatedProcess): Promise<void> {
   // With a zone, the lead may move at any time.
   if (!world.plan.options.leaderZone) await crashLeader(world, clock);
   const random = world.randomOfCluster("troubled minority");

@@ -4,7 +4,7 @@
  */
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FinalLog } from "../history/history.js";
-import { fillBallast } from "../room/ballast.js";
+import { writeFillerLog } from "../room/ballast.js";
 import type { World } from "../world.js";
 import { appends } from "./appends.js";
 import { atomic } from "./atomic/atomic.js";
@@ -119,7 +119,7 @@ export class Model {
 
   /** Fills most of each small disk. */
   async fill(): Promise<void> {
-    await fillBallast(this.#scene, this.#programs[0]);
+    await writeFillerLog(this.#scene, this.#programs[0]);
   }
 
   /** Lets the programs work. Resolves when they are stopped and all their calls have ended. */

@@ -5,9 +5,9 @@
 import { setMaxListeners } from "node:events";
 
 import type { ClientLog } from "../../../src/client/grpc/client-log.js";
-import { PartedClient } from "../../../src/client/client.js";
+import { InternalClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
-import { Hold } from "../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../src/client/core/open-calls.js";
 import { HttpClient } from "../../../src/client/http.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
@@ -76,12 +76,12 @@ export class Program {
         () => new HttpClient({ ...options, ...plan.careless?.http, servers, fetch }),
       ) as unknown as Client;
     }
-    const hold = new Hold();
+    const hold = new ProcessKeepAlive();
     hold.release();
     const shares = new SeededRandom(seed, `streams of ${name}`).chance(0.5);
     const direct = shares ? SharingChannels : SimulatedChannels;
     const channels = new (plan.careless?.hasGateways === true ? GatewayChannels : direct)(from);
-    return new PartedClient(
+    return new InternalClient(
       {
         ...options,
         servers: hosts.map((host) => `${host}:8400`),

@@ -20,12 +20,12 @@ import type { Program } from "./program.js";
 
 const logNames = ["a", "b"];
 
-interface Place {
+interface KeyRef {
   readonly log: string;
   readonly key: string;
 }
 
-interface Read extends Place {
+interface Read extends KeyRef {
   readonly isWhole: boolean;
   readonly values: string[];
   /** What the run had written to the key before the read. */
@@ -68,7 +68,7 @@ export function transactions(scene: Scene, keys: readonly string[]): Feature {
       program.client.log(log, { create: { keys: true } });
     }
   };
-  const transact = async (program: Program, hot?: Place): Promise<boolean> => {
+  const transact = async (program: Program, hot?: KeyRef): Promise<boolean> => {
     open(program);
     const one = begin(scene, program, { places, hot, countRun, name: `t${sent.length}` });
     sent.push(one);
@@ -97,16 +97,16 @@ export function transactions(scene: Scene, keys: readonly string[]): Feature {
 
 interface Shape {
   readonly name: string;
-  readonly places: readonly Place[];
+  readonly places: readonly KeyRef[];
   /** The key that all transactions of a burst update. */
-  readonly hot: Place | undefined;
+  readonly hot: KeyRef | undefined;
   /** Numbers the runs of all transactions. */
   readonly countRun: () => number;
 }
 
 function begin(scene: Scene, program: Program, { name, places, hot, countRun }: Shape): Sent {
   const { random, client } = program;
-  const some = (): Place[] => {
+  const some = (): KeyRef[] => {
     const length = hot ? random.pick([0, 0, 1]) : random.integer(1, 3);
     return [hot ?? [], Array.from({ length }, () => random.pick(places))].flat();
   };
@@ -122,8 +122,8 @@ function begin(scene: Scene, program: Program, { name, places, hot, countRun }: 
     // Only a transaction that has tried to write joins the queue for its key.
     const kind = hot && runs.length === 1 ? "write" : lastKind;
     const writes = kind === "read" ? [] : targets;
-    const written: (Place & { readonly value: string })[] = [];
-    const read = async ({ log, key }: Place): Promise<void> => {
+    const written: (KeyRef & { readonly value: string })[] = [];
+    const read = async ({ log, key }: KeyRef): Promise<void> => {
       if (random.chance(hot ? 0.05 : 0.5)) await program.pause(random.between(0, 30));
       const [api, isWhole] = [client.log(log), random.chance(wholeRate)];
       const own = written.flatMap((one) => (one.log === log && one.key === key ? one.value : []));

@@ -25,7 +25,7 @@ export interface Write extends Pick<AppendOptions, "expectedOffset" | "ifUnchang
   readonly calls: Call<{ readonly offset: number } | undefined>[];
 }
 
-export type Terms = Pick<Write, "expectedOffset" | "ifUnchanged" | "producer">;
+export type WriteConditions = Pick<Write, "expectedOffset" | "ifUnchanged" | "producer">;
 
 /** Errors which say that the cluster has judged an append and found a condition unmet. */
 const verdicts = new Set(["key-changed", "expected-offset-mismatch", "cursor-moved"]);
@@ -49,7 +49,12 @@ export class Writes {
   }
 
   /** Makes an append with one record for each key. Spaces fill the last value up to `bytes`. */
-  make(handle: Handle, keys: readonly (string | undefined)[], terms: Terms = {}, bytes = 0): Write {
+  make(
+    handle: Handle,
+    keys: readonly (string | undefined)[],
+    terms: WriteConditions = {},
+    bytes = 0,
+  ): Write {
     const isMarked = this.#world.plan.model?.removal !== undefined;
     const records = keys.map((key, nth) => {
       this.#valueCount += 1;

@@ -1,7 +1,7 @@
 /** Planted bugs that show only on a bad day: with a busy key, a wrong clock or a late request. */
 import type { Mutant } from "./mutant.js";
 
-export const badDayMutants: readonly Mutant[] = [
+export const adverseConditionMutants: readonly Mutant[] = [
   {
     name: "bad-day-busy-key-fills-the-lines",
     rule: "R-L9",

@@ -1,7 +1,7 @@
 /** Planted bugs that make the members' comparison raise a false alarm. */
 import type { Mutant } from "./mutant.js";
 
-export const comparisonMutants: readonly Mutant[] = [
+export const consistencyCheckMutants: readonly Mutant[] = [
   {
     name: "comparison-takes-the-newest-state",
     rule: "R-L1",

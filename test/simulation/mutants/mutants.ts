@@ -7,10 +7,10 @@
  */
 import type { FamilyName } from "../families.js";
 import { atomicMutants } from "./atomic-mutants.js";
-import { badDayMutants } from "./bad-day-mutants.js";
+import { adverseConditionMutants } from "./bad-day-mutants.js";
 import { bucketMutants } from "./bucket-mutants.js";
 import { carelessMutants } from "./careless-mutants.js";
-import { comparisonMutants } from "./comparison-mutants.js";
+import { consistencyCheckMutants } from "./comparison-mutants.js";
 import { coreMutants } from "./core-mutants.js";
 import { hostMutants } from "./host-mutants.js";
 import { httpMutants } from "./http-mutants.js";
@@ -24,7 +24,7 @@ import { crashMutants, eventMutants, jobMutants, queueMutants } from "./queue-mu
 import { removalMutants } from "./removal-mutants.js";
 import { restoreMutants } from "./restore-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
-import { roomMutants } from "./room-mutants.js";
+import { diskSpaceMutants } from "./room-mutants.js";
 import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
 import { transactionMutants } from "./transaction-mutants.js";
@@ -48,14 +48,14 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("jobs", jobMutants),
   ...inFamily("events", eventMutants),
   ...inFamily("kafka", kafkaMutants),
-  ...inFamily("bad-day", badDayMutants),
+  ...inFamily("bad-day", adverseConditionMutants),
   ...inFamily("schedules", scheduleMutants),
   ...inFamily("removal", removalMutants),
   ...inFamily("removal", pageMutants),
   ...inFamily("atomic", atomicMutants),
-  ...inFamily("room", roomMutants),
+  ...inFamily("room", diskSpaceMutants),
   ...inFamily("bucket", bucketMutants),
   ...inFamily("liveness", livenessMutants),
   ...inFamily("restore", restoreMutants),
-  ...inFamily("schedules", comparisonMutants),
+  ...inFamily("schedules", consistencyCheckMutants),
 ];

@@ -1,7 +1,7 @@
 /** Planted bugs in the room that compaction and erasure take on a disk. */
 import type { Mutant } from "./mutant.js";
 
-export const roomMutants: readonly Mutant[] = [
+export const diskSpaceMutants: readonly Mutant[] = [
   {
     name: "room-removal-waits-for-a-checkpoint",
     rule: "R-S11",

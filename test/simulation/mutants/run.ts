@@ -13,7 +13,7 @@ import { cachedKills, cacheKill } from "./kill-cache.js";
 import { mutants } from "./mutants.js";
 import { editsOf } from "./mutant.js";
 import type { Edit, Mutant } from "./mutant.js";
-import { Workshop } from "./workshop.js";
+import { MutantRunner } from "./workshop.js";
 import type { Trial } from "./workshop.js";
 
 const help = `Usage: npm run test:mutants -- [options]
@@ -103,7 +103,11 @@ function* trialsFor(mutant: Mutant, hint: Trial | undefined): Generator<Trial, v
 }
 
 /** Runs seeds until one finds the mutant or the time is up. */
-async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined): Promise<Kill> {
+async function hunt(
+  workshop: MutantRunner,
+  mutant: Mutant,
+  hint: Trial | undefined,
+): Promise<Kill> {
   try {
     await workshop.plant(editsOf(mutant));
   } catch (error) {
@@ -131,7 +135,7 @@ async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined)
 
 /** Returns true if the code without the mutant, but with the same limits, passes. */
 async function isClean(
-  workshop: Workshop,
+  workshop: MutantRunner,
   tuning: readonly Edit[],
   trial: Trial,
 ): Promise<boolean> {
@@ -157,13 +161,13 @@ function short(message: string | undefined): string {
 }
 
 /** Tries all mutants, each in the next free workshop. */
-async function huntAll(workshops: readonly Workshop[]): Promise<Kill[]> {
+async function huntAll(workshops: readonly MutantRunner[]): Promise<Kill[]> {
   const known = cachedKills();
   const wanted = options.only.split(",");
   const chosen = mutants.filter(({ name }) => wanted.some((part) => name.includes(part)));
   const kills = new Map<Mutant, Kill>();
   const waiting = [...chosen];
-  const work = async (workshop: Workshop): Promise<void> => {
+  const work = async (workshop: MutantRunner): Promise<void> => {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const kill = await hunt(workshop, next, known[next.name]);
       kills.set(next, kill);
@@ -177,7 +181,7 @@ async function huntAll(workshops: readonly Workshop[]): Promise<Kill[]> {
 
 /** Runs the unchanged code on every seed that found a mutant. */
 async function tryUnmutated(
-  workshops: readonly Workshop[],
+  workshops: readonly MutantRunner[],
   kills: readonly Kill[],
 ): Promise<string[]> {
   const failures: string[] = [];
@@ -185,7 +189,7 @@ async function tryUnmutated(
   const found = kills.flatMap(({ trial }) => trial ?? []);
   const trials = [...new Map(found.map((trial) => [keyOf(trial), trial])).values()];
   const runs = trials.length;
-  const work = async (workshop: Workshop): Promise<void> => {
+  const work = async (workshop: MutantRunner): Promise<void> => {
     await workshop.plant([]);
     for (let trial = trials.shift(); trial !== undefined; trial = trials.shift()) {
       const result = await workshop.run(trial);
@@ -205,7 +209,7 @@ async function main(): Promise<number> {
     process.stdout.write(help);
     return 0;
   }
-  const workshops = Array.from({ length: Number(options.jobs) }, () => new Workshop());
+  const workshops = Array.from({ length: Number(options.jobs) }, () => new MutantRunner());
   const close = (): void => {
     for (const workshop of workshops) workshop.close();
   };

@@ -110,8 +110,8 @@ export const storageMutants: readonly Mutant[] = [
     rule: "R-D3",
     why: "a torn tail is taken for damage, and the node doesn't start",
     file: "src/storage/raft-log/raft-log.ts",
-    find: "stampPlace(queued.frame, active.salt, this.#durablePosition);",
-    replace: "stampPlace(queued.frame, active.salt, start + bytes);",
+    find: "stampLocation(queued.frame, active.salt, this.#durablePosition);",
+    replace: "stampLocation(queued.frame, active.salt, start + bytes);",
   },
   {
     name: "frames-of-an-earlier-life",

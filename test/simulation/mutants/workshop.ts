@@ -30,7 +30,7 @@ export interface TrialResult {
   readonly message?: string | undefined;
 }
 
-export class Workshop {
+export class MutantRunner {
   readonly #bundle = new Bundle();
   #child: ChildProcess | undefined;
 

@@ -41,14 +41,14 @@ interface Write {
   /** Ids of its attempts in the history. */
   readonly attempts: number[];
   /** Its place in the log, once a node has reported it. */
-  place?: Place;
+  place?: AppendPosition;
   /** Number of attempts that were answered as new, not as duplicates. */
   firstCount: number;
   /** True once a node has said that it will never be in the log. */
   isVoid: boolean;
 }
 
-type Place = Omit<AppendReceipt, "isDuplicate">;
+type AppendPosition = Omit<AppendReceipt, "isDuplicate">;
 
 /** The result of an attempt, or of all attempts of a copy. */
 type Ended = "done" | "again" | "failed";
@@ -247,7 +247,7 @@ export class SimulatedClient {
   }
 
   /** Every answer must give the same place for an append. */
-  #notePlace(write: Write, place: Place): void {
+  #notePlace(write: Write, place: AppendPosition): void {
     write.place ??= place;
     const [first, told] = [textOf(write.place), textOf(place)];
     if (told !== first) this.#blame(write, `was reported at ${first}, and then at ${told}`);
@@ -521,6 +521,6 @@ export class SimulatedClient {
 }
 
 /** Describes the place of an append, for comparing. */
-function textOf({ offset, count, timestampMs }: Place): string {
+function textOf({ offset, count, timestampMs }: AppendPosition): string {
   return `${offset} to ${offset + count - 1} at ${timestampMs}`;
 }

@@ -15,7 +15,7 @@ const pauseMs = 100;
 /** Mean time for which a log is used before the next thing happens to it. */
 const useMs = 2000;
 
-export class LogKeeper {
+export class LogOperator {
   readonly name: string;
   readonly #world: World;
   readonly #random: SeededRandom;

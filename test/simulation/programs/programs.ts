@@ -5,9 +5,9 @@
  *
  * Each program draws from random streams of its own, so that it doesn't change what others do.
  */
-import { PartedClient } from "../../../src/client/client.js";
+import { InternalClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
-import { Hold } from "../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../src/client/core/open-calls.js";
 import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
 import type { From } from "../../../src/client/core/options/read-options.js";
 import { ProglogError } from "../../../src/common/errors.js";
@@ -43,9 +43,9 @@ export class SimulatedProgram {
     this.#process = new SimulatedProcess(world.simulation);
     const appendsInFlightMax = this.#random.pick([1, 5]);
     const { network, nodes, plan } = world;
-    const hold = new Hold();
+    const hold = new ProcessKeepAlive();
     hold.release();
-    this.#client = new PartedClient(
+    this.#client = new InternalClient(
       {
         servers: nodes.map(({ host }) => `${host}:8400`),
         clock: this.#process,

@@ -29,7 +29,7 @@ interface Reading {
   readonly next: number;
 }
 
-export class SimulatedShop {
+export class KeyUpdaters {
   readonly #world: World;
   readonly #clerkCount: number;
   readonly #readings: Reading[] = [];

@@ -11,7 +11,7 @@ import type { DurableImage } from "../durable-image.js";
 import { durableImage } from "../durable-image.js";
 
 /** Returns the name of a node that lacks a committed entry and could be elected, or undefined. */
-export function usurperOf(
+export function staleCandidateOf(
   nodes: readonly SimulatedNode[],
   index: number,
   term: number,

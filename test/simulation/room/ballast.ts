@@ -9,15 +9,15 @@ import type { Program } from "../model/program.js";
 import { backUp } from "../model/removal/backups.js";
 import type { Erasures } from "../model/removal/erasures.js";
 import { personKey } from "../model/removal/names.js";
-import { ballastSize } from "./plan.js";
+import { fillerLogSize } from "./plan.js";
 
 const name = "ballast";
 /** Far from the numbers of other people. */
 const people = [1, 2, 3, 4].map((nth) => personKey(1_000_000 + nth));
 
 /** Creates the log, and fills it. */
-export async function fillBallast({ ledger, writes }: Scene, program: Program): Promise<void> {
-  const { segmentCount, segmentBytes, recordBytes } = ballastSize;
+export async function writeFillerLog({ ledger, writes }: Scene, program: Program): Promise<void> {
+  const { segmentCount, segmentBytes, recordBytes } = fillerLogSize;
   while (ledger.liveLog(name) === undefined) {
     await program.call(`creation of ${name}`, program.client.createLog(name, { keys: true }));
     await program.pause(20);
@@ -37,7 +37,7 @@ export async function fillBallast({ ledger, writes }: Scene, program: Program): 
 }
 
 /** Erases one person after another, often while nodes send slow backups. */
-export async function eraseBallast(
+export async function eraseFromFillerLog(
   scene: Scene,
   program: Program,
   erasures: Erasures,

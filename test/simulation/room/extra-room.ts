@@ -17,7 +17,7 @@ interface Version {
   readonly rank: number;
 }
 
-export class ExtraRoom {
+export class RewriteSpaceCheck {
   readonly #world: World;
   readonly #excused = new WeakSet<SimulatedInode>();
   readonly #counted = new WeakSet<SimulatedInode>();

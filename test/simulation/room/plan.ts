@@ -13,7 +13,7 @@ const otherBytes = 400 * kibibyte;
 
 /** The room that compaction and erasure may take, in segments. */
 export const extraSegmentsMax = 2;
-export const ballastSize = { segmentCount: 8, segmentBytes, recordBytes: 30 * kibibyte };
+export const fillerLogSize = { segmentCount: 8, segmentBytes, recordBytes: 30 * kibibyte };
 
 /** Gives the disks of a plan with compaction and erasure a size. */
 export function withSmallDisks(plan: Plan): Plan {
@@ -25,7 +25,7 @@ export function withSmallDisks(plan: Plan): Plan {
   const absences = (["kills", "pauses", "membership"] as const).filter(() => random.chance(0.4));
   return {
     ...plan,
-    diskBytes: (ballastSize.segmentCount + extraSegmentsMax) * segmentBytes + otherBytes,
+    diskBytes: (fillerLogSize.segmentCount + extraSegmentsMax) * segmentBytes + otherBytes,
     faults: new Set([...plan.faults, ...absences].filter((kind) => !spoiling.has(kind))),
     faultMeanMs: 2 * plan.faultMeanMs,
     flipsBits: false,

@@ -1,5 +1,5 @@
 /** The ports of a command that works on a disk while no node runs. */
-import type { FoundingParts } from "../../../src/restore/founding.js";
+import type { BootstrapParts } from "../../../src/restore/founding.js";
 import type { Random } from "../../../src/common/random.js";
 import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
 import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
@@ -10,7 +10,7 @@ export function toolOn(
   world: World,
   disk: SimulatedDisk,
   random: Random,
-): Omit<FoundingParts, "nodeName"> {
+): Omit<BootstrapParts, "nodeName"> {
   return {
     disk,
     openCheckpoints: async () => Promise.resolve(new SimulatedCheckpoints(disk)),

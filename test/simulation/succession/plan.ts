@@ -4,13 +4,13 @@ import { spoilingClasses } from "../plan.js";
 import type { Plan } from "../plan.js";
 
 /** A restore from a backup file or from the bucket, or a recovery from one node's disk. */
-export type Way = "file" | "bucket" | "recovery";
+export type RecoveryMethod = "file" | "bucket" | "recovery";
 
 /** Lets a plan of the model lose its cluster once or twice. */
-export function withSuccessions(plan: Plan): Plan {
+export function withDisasterRecoveries(plan: Plan): Plan {
   const random = new SeededRandom(plan.seed, "successions");
   const hasBackup = plan.bucket !== undefined && plan.options.backupKeepMs > 0;
-  const anyWay = (): Way =>
+  const anyWay = (): RecoveryMethod =>
     hasBackup && random.chance(0.6) ? "bucket" : random.pick(["file", "recovery"] as const);
   const successions = Array.from({ length: random.pick([1, 1, 1, 2]) }, anyWay);
   const faults = new Set(plan.faults).add("kills");

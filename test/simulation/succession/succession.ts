@@ -7,7 +7,7 @@
  * an earlier time.
  */
 import { restoreFromBucket } from "../../../src/restore/bucket/restore-from-bucket.js";
-import type { FoundingParts } from "../../../src/restore/founding.js";
+import type { BootstrapParts } from "../../../src/restore/founding.js";
 import { recover } from "../../../src/restore/recover.js";
 import { restore } from "../../../src/restore/restore.js";
 import { present } from "../../../src/common/assert.js";
@@ -31,12 +31,12 @@ import { readerOf } from "../model/removal/backups.js";
 import { SimulatedCaller } from "../programs/caller.js";
 import type { World } from "../world.js";
 import { toolOn } from "./offline-tool.js";
-import type { Way } from "./plan.js";
+import type { RecoveryMethod } from "./plan.js";
 
 const intervalMs = 100;
 const backupTimeoutMs = 10_000;
 
-export class Succession {
+export class DisasterRecovery {
   readonly #world: World;
   readonly #ledger: Ledger;
   readonly #random: SeededRandom;
@@ -53,7 +53,7 @@ export class Succession {
   }
 
   /** Gives the nodes the disks of the new cluster, but doesn't start them. */
-  async run(way: Way): Promise<void> {
+  async run(way: RecoveryMethod): Promise<void> {
     const world = this.#world;
     const founder = await this.#founders[way]();
     for (const node of world.nodes) {
@@ -69,7 +69,7 @@ export class Succession {
     this.#ledger.noteNewCluster(state);
   }
 
-  readonly #founders: Readonly<Record<Way, () => Promise<SimulatedNode>>> = {
+  readonly #founders: Readonly<Record<RecoveryMethod, () => Promise<SimulatedNode>>> = {
     file: async () => {
       const backup = await this.#loseAfter(async (leader) => this.#backUp(leader));
       const { segmentBytes } = this.#world.plan.options;
@@ -126,7 +126,7 @@ export class Succession {
     node.renew(world.newDisk(world.diskOwnerOf(node)), world.optionsOf(node.name, false));
   }
 
-  #emptyFounder(): { readonly founder: SimulatedNode; readonly tool: FoundingParts } {
+  #emptyFounder(): { readonly founder: SimulatedNode; readonly tool: BootstrapParts } {
     const founder = this.#random.pick(this.#world.nodes);
     this.#empty(founder);
     const ports = toolOn(this.#world, founder.disk, this.#random);
@@ -187,7 +187,7 @@ export class Succession {
     await sleep(this.#clock, Math.max(lateMs, this.#random.pick([intervalMs, 1000])));
   }
 
-  #compare(way: Way, disk: SimulatedDisk, restored: Checkpoint): void {
+  #compare(way: RecoveryMethod, disk: SimulatedDisk, restored: Checkpoint): void {
     const ledger = this.#ledger;
     const store = this.#world.bucket?.site.store;
     const holders = [restored.clusterId, ...(restored.bucket?.sources ?? [])];

@@ -22,7 +22,7 @@ export interface Link {
   readonly key: string;
 }
 
-export interface LinkTerms {
+export interface LinkOptions {
   /** Default: the certificate signs itself. */
   readonly by?: Link;
   /** Days from now. */
@@ -33,16 +33,16 @@ export interface LinkTerms {
 }
 
 /** Makes the certificate of an authority. */
-export async function authorityLink(name: string, terms: LinkTerms = {}): Promise<Link> {
+export async function authorityLink(name: string, terms: LinkOptions = {}): Promise<Link> {
   return link(name, terms, new BasicConstraintsExtension(true, undefined, true));
 }
 
 /** Makes a certificate with this DNS name. */
-export async function leafLink(name: string, terms: LinkTerms): Promise<Link> {
+export async function leafLink(name: string, terms: LinkOptions): Promise<Link> {
   return link(name, terms, new SubjectAlternativeNameExtension([{ type: "dns", value: name }]));
 }
 
-async function link(name: string, terms: LinkTerms, own: Extension): Promise<Link> {
+async function link(name: string, terms: LinkOptions, own: Extension): Promise<Link> {
   const { privateKey = makeKey(), by = { name, privateKey }, fromDay = -9, toDay = 90 } = terms;
   const algorithm = { name: "ECDSA", namedCurve: "P-256" };
   const signer = by.privateKey.export({ type: "pkcs8", format: "der" });

@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { plainCaller } from "../../../src/common/caller.js";
 import { systemClock as clock } from "../../../src/common/system.js";
 import { Access } from "../../../src/security/access.js";
-import type { Pass } from "../../../src/security/pass.js";
+import type { Permissions } from "../../../src/security/pass.js";
 import { SignedTokens } from "../../../src/security/signed-tokens.js";
 import { read } from "../../repo/tidy/tree.js";
 
@@ -16,7 +16,7 @@ export function sectionOf(provider: string): string {
 export async function passBy(
   section: string,
   { token, keySet }: Record<"token" | "keySet", string>,
-): Promise<Pass> {
+): Promise<Permissions> {
   const access = new Access(parse(/```yaml\n([^`]+)/.exec(section)?.[1] ?? ""), {
     requiresTls: true,
   });

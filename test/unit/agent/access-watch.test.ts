@@ -16,7 +16,7 @@ import { Access } from "../../../src/security/access.js";
 import { explainAccess } from "../../../src/service/explain/access-findings.js";
 import { newKey, startProvider } from "../../support/security/provider.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 // As on a machine whose only way out is a proxy, and whose name server is silent.
 vi.mock("node:dns/promises", () => ({ lookup: async () => new Promise(() => undefined) }));
@@ -30,7 +30,7 @@ function world() {
   const path = join(directory, "access.yaml");
   const [access, told] = [new Access(accessContent), vi.fn()];
   const logger = { ...silentLogger, info: told, warn: told };
-  const watch = new AccessWatch({ access, path, clock: new HandClock(), logger });
+  const watch = new AccessWatch({ access, path, clock: new ManualClock(), logger });
   let version = 0;
   /** Swaps a link, as Kubernetes does. */
   const save = async (content: object | string | undefined, reads = 2): Promise<void> => {
@@ -104,7 +104,7 @@ test("keys come from an address or a file beside the access file, never from a t
 test("a provider can't redirect, flood or hold up a server", async () => {
   const provider = await startProvider([{ filler: "x".repeat(2 ** 20) }]);
   onTestFinished(provider.close);
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const read = async () => readKeySet(provider.issuer.jwks, { clock, directory: "" }).catch(String);
   expect(await read()).toContain("larger than 1 MiB");
   provider.status = 302;
@@ -128,7 +128,7 @@ test("a key set is fetched through HTTPS_PROXY, whose password stays out of erro
     vi.unstubAllEnvs();
     proxy.close();
   });
-  const parts = { clock: new HandClock(), directory: "" };
+  const parts = { clock: new ManualClock(), directory: "" };
   const reading = readKeySet("https://login.invalid/keys", parts).catch(String);
   await parts.clock.advance(2000);
   const failure = await reading;

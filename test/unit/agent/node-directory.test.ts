@@ -9,7 +9,7 @@ import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { StartError } from "../../../src/agent/start-error.js";
 import { systemRandom } from "../../../src/common/system.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { LevelCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { DiskError } from "../../../src/storage/disk/disk.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
@@ -33,7 +33,7 @@ afterEach(async () => {
 async function open(isFounding: boolean, root = path): Promise<NodeDirectory> {
   return NodeDirectory.open({
     disk: new NodeDisk(root),
-    openCheckpoints: async () => LevelCheckpointStore.open(join(root, "checkpoint")),
+    openCheckpoints: async () => LevelDbCheckpointStore.open(join(root, "checkpoint")),
     random: systemRandom,
     isFounding,
   });

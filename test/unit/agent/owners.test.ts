@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { denialIn, keepingOwner } from "../../../src/agent/owners.js";
+import { explainDeniedFile, preservingOwner } from "../../../src/agent/owners.js";
 import { issue } from "../../../src/cli/proglog-node/certs/certificate-files.js";
 import { nodeRequest } from "../../../src/cli/proglog-node/certs/certificate-names.js";
 import { ensureCertificates } from "../../../src/cli/proglog-node/certs/cluster-certificates.js";
@@ -36,7 +36,9 @@ function write(directory: string, ...names: string[]): void {
 describe.runIf(process.geteuid?.() === 0)("as root", () => {
   test("a new directory gets the owner of the one that it's in", async () => {
     const top = scratch(user);
-    await keepingOwner(join(top, "a/b"), async () => write(top, "a/b/identity.json", "a/b/raft/1"));
+    await preservingOwner(join(top, "a/b"), async () =>
+      write(top, "a/b/identity.json", "a/b/raft/1"),
+    );
     expect(ownedByRoot(top)).toEqual([]);
   });
 
@@ -44,7 +46,7 @@ describe.runIf(process.geteuid?.() === 0)("as root", () => {
     const top = scratch(0);
     write(top, "identity.json", "notes/a", "other");
     fs.chownSync(join(top, "identity.json"), user, user);
-    const failing = keepingOwner(top, async () => {
+    const failing = preservingOwner(top, async () => {
       write(top, "checkpoint/LOG");
       fs.symlinkSync(join(top, "notes/a"), join(top, "checkpoint/soft"));
       fs.linkSync(join(top, "other"), join(top, "checkpoint/hard"));
@@ -56,7 +58,7 @@ describe.runIf(process.geteuid?.() === 0)("as root", () => {
 
   test("a directory without an identity hands over only its lock", async () => {
     const top = scratch(user);
-    await keepingOwner(top, async () => write(top, "log", "lock/LOCK"));
+    await preservingOwner(top, async () => write(top, "log", "lock/LOCK"));
     expect(ownedByRoot(top)).toEqual(["log"]);
   });
 
@@ -88,5 +90,5 @@ test("advice names the owner of what hides a file, and changes only the node's d
   expect(ownerAdvice("/data/raft/1", stat, "/data")).toMatch(inside);
   expect(ownerAdvice("/data/raft/1", stat, "/data/raft/1")).toContain("Give that user access");
   expect(ownerAdvice("/other", stat)).toBe("");
-  expect(denialIn("/data", new Error("listen EACCES: permission denied"))).toBeUndefined();
+  expect(explainDeniedFile("/data", new Error("listen EACCES: permission denied"))).toBeUndefined();
 });

@@ -9,13 +9,13 @@ import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { openSecurity, watchCertificate } from "../../../src/agent/security.js";
 import { savedIn, shortLived, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 const minuteMs = 60_000;
 const dayMs = 86_400_000;
 
 /** A clock whose wall time is set by the test, because certificates are valid for long. */
-class WallClock extends HandClock {
+class WallClock extends ManualClock {
   wallMs = Date.now();
 
   override wallNow(): number {
@@ -78,7 +78,7 @@ test.each([
 ] as const)("with --tls %s, the certificate is used: %s", async (tls, isUsed) => {
   const { ca: tlsCa, cert: tlsCert, key: tlsKey } = await authority.node();
   const options = { tls, tlsCa, tlsCert, tlsKey, accessFile: undefined };
-  const security = openSecurity(options, new HandClock());
+  const security = openSecurity(options, new ManualClock());
   expect(security.tls !== undefined).toBe(isUsed);
   expect(security.credentials()._isSecure()).toBe(isUsed);
 });

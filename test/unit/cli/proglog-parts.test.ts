@@ -17,7 +17,7 @@ import { explanationLines } from "../../../src/cli/proglog/status.js";
 import { tableLines } from "../../../src/cli/proglog/table.js";
 import type { Explanation, MemberStatus } from "../../../src/client/grpc/cluster-admin.js";
 import { systemClock } from "../../../src/common/system.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 async function* chunksOf(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {
   yield* chunks;
@@ -134,7 +134,7 @@ describe("output", () => {
         done();
       },
     });
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const output = new Output(quick, clock);
     await output.line("one");
     await output.flush();

@@ -5,7 +5,7 @@ import { finished } from "node:stream/promises";
 import { expect, test } from "vitest";
 
 import { guardedTerminal } from "../../../src/cli/standard-output.js";
-import { harmlessInColor, writeText } from "../../../src/cli/terminal-text.js";
+import { escapeKeepingColor, writeText } from "../../../src/cli/terminal-text.js";
 
 test.each([
   [Buffer.from("\x1b]0;title\x07"), "\\u001b]0;title\\u0007"],
@@ -30,7 +30,7 @@ test.each([
 });
 
 test("a node's log keeps only its colours", () => {
-  expect(harmlessInColor("\x1b[32mINFO\x1b[39m \x1b[2K\n")).toBe(
+  expect(escapeKeepingColor("\x1b[32mINFO\x1b[39m \x1b[2K\n")).toBe(
     "\x1b[32mINFO\x1b[39m \\u001b[2K\n",
   );
 });

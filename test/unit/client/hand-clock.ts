@@ -9,7 +9,7 @@ interface Due {
   readonly fire: () => void;
 }
 
-export class HandClock implements Clock {
+export class ManualClock implements Clock {
   #nowMs = 1000;
   readonly #timers = new Set<Due>();
 

@@ -1,7 +1,12 @@
 /** How proglog calls the functions of a program. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { Breaks, callSafely, Listeners, printError } from "../../../src/common/callbacks.js";
+import {
+  callSafely,
+  EventLoopYielder,
+  Listeners,
+  printError,
+} from "../../../src/common/callbacks.js";
 import { systemClock } from "../../../src/common/system.js";
 
 function fail(message: string): never {
@@ -59,7 +64,7 @@ test("a listener that an earlier one has removed isn't called", () => {
 
 test("a loop gets a break only after it has run for a while", async () => {
   let nowMs = 0;
-  const breaks = new Breaks({ ...systemClock, now: () => nowMs });
+  const breaks = new EventLoopYielder({ ...systemClock, now: () => nowMs });
   let hasTurned = false;
   setImmediate(() => (hasTurned = true));
   expect(breaks.take()).toBeUndefined();

@@ -1,17 +1,17 @@
 /**
- * `FewMap` must answer as a `Map` does, after any changes. `CallAbort` must abort as an
+ * `SmallMap` must answer as a `Map` does, after any changes. `CallAbort` must abort as an
  * `AbortController` does.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { CallAbort, onAbort } from "../../../src/common/abort.js";
-import { FewMap } from "../../../src/common/few.js";
+import { SmallMap } from "../../../src/common/few.js";
 
 test("has the members and the order of a Map", () => {
   const step = fc.tuple(fc.constantFrom("set", "set", "delete", "clear", "loop"), fc.nat(3));
   const property = fc.property(fc.array(step, { size: "medium" }), (steps) => {
-    const maps = [new FewMap<number, number>(), new Map<number, number>()];
+    const maps = [new SmallMap<number, number>(), new Map<number, number>()];
     for (const [at, [what, key]] of steps.entries()) {
       const [few, usual] = maps.map((map) => {
         const seen: unknown[] = [];

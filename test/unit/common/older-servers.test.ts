@@ -1,17 +1,17 @@
 /** A request is refused, and never sent, if a server would ignore a part of it. */
 import { expect, test } from "vitest";
 
-import { ownLevel } from "../../../src/common/api/levels.js";
+import { ownApiVersion } from "../../../src/common/api/levels.js";
 import { logSettings } from "../../../src/common/api/log-settings.js";
 import { sendUnlessOlder } from "../../../src/common/api/older-servers.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
 import { queueSettings } from "../../../src/common/api/queue-settings.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { ErrorCode } from "../../../src/common/errors.js";
-import { suitsUnreported } from "../../../src/common/api/release-probes.js";
+import { suitsUnversionedServer } from "../../../src/common/api/release-probes.js";
 import { bindings } from "../../../src/wire/bindings.js";
 import { oneOf, selectionToWire } from "../../../src/wire/queues.js";
-import { openDesk } from "../client/fetch/http-desk.js";
+import { manualHttp } from "../client/fetch/http-desk.js";
 
 const queue = { log: "jobs", name: "q" };
 const refused = { code: "unsafe-change", outcome: "not_applied", retryable: false };
@@ -42,7 +42,7 @@ test.each<[Name, In<Name>, Name]>([
 
 test("no setting needs a higher level than this release reports", () => {
   const rows = [...Object.entries(logSettings), ...Object.entries(queueSettings)];
-  expect(rows.filter(([, { since }]) => since > ownLevel)).toEqual([]);
+  expect(rows.filter(([, { since }]) => since > ownApiVersion)).toEqual([]);
 });
 
 test("what release 0.3.0 knows is sent as it is", async () => {
@@ -67,13 +67,13 @@ test.each([
 test("a server without a level gets no field of a later release", async () => {
   const request = { ...queue, settings: {} };
   const probe = (): never => expect.unreachable("no probe knows of later releases");
-  expect(await suitsUnreported(request, 8, probe)).toBe(true);
-  expect(await suitsUnreported(request, 9, probe)).toBe(false);
+  expect(await suitsUnversionedServer(request, 8, probe)).toBe(true);
+  expect(await suitsUnversionedServer(request, 9, probe)).toBe(false);
 });
 
 test.each([
-  [ownLevel + 1, ownLevel],
-  [ownLevel - 1, ownLevel - 1],
+  [ownApiVersion + 1, ownApiVersion],
+  [ownApiVersion - 1, ownApiVersion - 1],
   [undefined, undefined],
 ])("a hop that hears the level %s passes on %s", (level, passed) => {
   const { encodeAnswer, decodeAnswer } = bindings.takeTicket;
@@ -104,7 +104,7 @@ test.each(["log", null])("`events: %s` isn't sent to a server that ignores it", 
 });
 
 test("over HTTP, an older server's own refusals become unsafe-change", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const listing = client.schedules().catch((error: unknown) => error);
   await (await next()).refuse("not-found");
   expect(await listing).toMatchObject(refused);

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { errorKinds } from "../../../src/dashboard/data/error-kinds.js";
 import { copyOf } from "../../../src/dashboard/data/job-copy.js";
 import type { ShownRecord } from "../../../src/dashboard/data/record-text.js";
-import { surveySchedules } from "../../../src/dashboard/data/schedule-survey.js";
-import { heldEventsMax, readEvents, trendsOf } from "../../../src/dashboard/data/trends.js";
+import { scanSchedules } from "../../../src/dashboard/data/schedule-survey.js";
+import { cachedEventsMax, readEvents, trendsOf } from "../../../src/dashboard/data/trends.js";
 
 const period = { spanMs: 3000, stepMs: 1000 };
 const range = { queueId: 1, fromMs: 1000, toMs: 4000 };
@@ -54,16 +54,16 @@ test("plots count the queue's own attempts, and a retry waits from the attempt b
 });
 
 test("only the newest events are read, each once, and the time before them has no value", async () => {
-  const all = Array.from({ length: heldEventsMax + 500 }, (_, at) => ({
+  const all = Array.from({ length: cachedEventsMax + 500 }, (_, at) => ({
     endedAtMs: at < 500 ? 1000 : 3000,
   }));
   const log = logOf(all);
   const first = await readEvents(log.read, range);
   all.push({ endedAtMs: 4000 });
   const events = await readEvents(log.read, range, first);
-  expect([log.count, events.gap, events.fromMs]).toEqual([heldEventsMax + 3, "limit", 3000]);
+  expect([log.count, events.gap, events.fromMs]).toEqual([cachedEventsMax + 3, "limit", 3000]);
   const done = trendsOf(events, period)?.ends.points.map(({ values }) => values[0]);
-  expect(done).toEqual([null, null, heldEventsMax - 1, 1]);
+  expect(done).toEqual([null, null, cachedEventsMax - 1, 1]);
 });
 
 test("very large events end a round early, and the next one goes on", async () => {
@@ -118,10 +118,10 @@ test("the survey of schedules reaches every log in bounded rounds, and takes tur
     asked.push(id);
     return { schedules: [], next: null };
   };
-  const first = await surveySchedules(logs, read);
-  const second = await surveySchedules(logs, read, first);
+  const first = await scanSchedules(logs, read);
+  const second = await scanSchedules(logs, read, first);
   asked.length = 0;
-  const third = await surveySchedules(logs.slice(1), read, second);
+  const third = await scanSchedules(logs.slice(1), read, second);
   expect([first.size, second.size, third.size]).toEqual([500, 600, 599]);
   expect(asked).toEqual(logs.slice(25, 50).map(({ id }) => id));
 });

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { ProglogError } from "../../../src/common/errors.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
 import { silentLogger } from "../../../src/observability/logger.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { randomFrom } from "../storage/simulated.js";
 import { GatewayWorld } from "./gateway-world.js";
 
@@ -18,7 +18,7 @@ async function begin(elsewhere: readonly number[], behindName = [0, 1, 2], hasRp
     resolve: async () => Promise.resolve(world.resolved.length > 1 ? world.resolved : []),
     keepOnly: (addresses?: ReadonlySet<string>) => void (kept.addresses = addresses ?? new Set()),
   });
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const parts = { channels, clock, random: randomFrom(1), logger: silentLogger };
   const members = new GatewayMembers({ ...parts, hasRpcProxy, join: ["cluster:1"] });
   onTestFinished(() => members.close());

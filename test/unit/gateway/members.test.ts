@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { randomFrom } from "../storage/simulated.js";
 import { clusterId, GatewayWorld } from "./gateway-world.js";
 import type { FakeMember } from "./gateway-world.js";
@@ -12,14 +12,14 @@ import type { FakeMember } from "./gateway-world.js";
 interface Scene {
   readonly world: GatewayWorld;
   readonly members: GatewayMembers;
-  readonly clock: HandClock;
+  readonly clock: ManualClock;
   readonly events: string[];
 }
 
 /** A gateway that has just found the cluster. */
 async function begin(memberCount = 3, join = ["cluster:1"]): Promise<Scene> {
   const world = new GatewayWorld(memberCount);
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const events: string[] = [];
   const note = (_: object, event: string): void => void events.push(event);
   const members = new GatewayMembers({

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { Upstream } from "../../../src/gateway/members.js";
 import { RpcProxy } from "../../../src/gateway/rpc-proxy.js";
 import type { RpcProxyParts } from "../../../src/gateway/rpc-proxy.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { eventually } from "../http/harness.js";
 
 /** A member that sends its name, then echoes, and never closes a connection by itself. */
@@ -32,7 +32,7 @@ async function startMember(name: string) {
 async function begin(parts: Partial<RpcProxyParts> = {}) {
   const [a, b] = [await startMember("a"), await startMember("b")];
   const members = { upstreams: [a.as("leader"), b.as("follower")] };
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const events: string[] = [];
   const proxy = new RpcProxy({
     members: () => members,

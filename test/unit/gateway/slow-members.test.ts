@@ -12,7 +12,7 @@ import { GatewayMembers } from "../../../src/gateway/members.js";
 import type { ReadOptions } from "../../../src/service/api.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { anybody } from "../service/calls.js";
 import { GatewayWorld } from "./gateway-world.js";
 
@@ -20,7 +20,7 @@ const page = { from: { kind: "earliest" }, limit: 2, bytesMax: 1000 } as const;
 
 /** @param delayMs How long the nth read takes. A stream's first batch is always quick. */
 async function start(memberCount: number, delayMs: (nth: number) => number) {
-  const [world, clock] = [new GatewayWorld(memberCount), new HandClock()];
+  const [world, clock] = [new GatewayWorld(memberCount), new ManualClock()];
   const tries: CallLimits[] = [];
   const link = { isThin: false };
   const wait = async (limits: CallLimits): Promise<void> => {

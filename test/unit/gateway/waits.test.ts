@@ -13,7 +13,7 @@ import { KnownBounds } from "../../../src/gateway/known-bounds.js";
 import { GatewayLog } from "../../../src/gateway/log.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { randomFrom } from "../storage/simulated.js";
 import { GatewayWorld } from "./gateway-world.js";
 
@@ -23,7 +23,7 @@ const requestTimeoutMs = 500;
 
 interface Scene {
   readonly world: GatewayWorld;
-  readonly clock: HandClock;
+  readonly clock: ManualClock;
   readonly members: GatewayMembers;
   readonly log: GatewayLog;
   /** Calls of all members that the test has replaced. */
@@ -33,7 +33,7 @@ interface Scene {
 /** A gateway that knows the members of the world. */
 async function begin(memberCount = 1, named?: KnownBounds): Promise<Scene> {
   const world = new GatewayWorld(memberCount);
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const replaced: Partial<NodeCalls> = {};
   const channels = {
     to: (address: string) => ({ ...world.to(address), ...replaced }),

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 
 import { AppendSlots } from "../../../src/http/request/append-slots.js";
 import { refusedWith } from "../../support/refused.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import {
   call,
   eventually,
@@ -381,7 +381,7 @@ describe("the limits of an append", () => {
   });
 
   test("refuse a body that is too large, with or without a Content-Length", async () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const gateway = await startGateway(limits, undefined, undefined, clock);
     const announced = await post(gateway, { message: "x".repeat(6000) });
     expect(announced.headers.get("connection")).toBe("close");

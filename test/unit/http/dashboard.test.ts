@@ -26,7 +26,7 @@ import {
   withPoint,
 } from "../../../src/dashboard/data/samples.js";
 import type { Point } from "../../../src/dashboard/data/samples.js";
-import { dashboardOf, verdictOf } from "../../../src/dashboard/data/verdict.js";
+import { dashboardOf, healthOf } from "../../../src/dashboard/data/verdict.js";
 import { Access } from "../../../src/security/access.js";
 import { filesUnder, read, root } from "../../repo/tidy/tree.js";
 import { accessContent, bearer } from "../../support/security/tokens.js";
@@ -352,7 +352,7 @@ describe("the state of the cluster", () => {
     ["Healthy", "good", { members: [{ ...member, fitness: "fit" }] }],
     ["1 of 1 unfit", "warn", { members: [{ ...member, fitness: "writes-stuck" }] }],
   ])("is shown as %s", (title, tone, change) => {
-    expect(verdictOf({ ...healthy, ...change } as unknown as ClusterStatus)).toMatchObject({
+    expect(healthOf({ ...healthy, ...change } as unknown as ClusterStatus)).toMatchObject({
       title,
       tone,
     });
@@ -366,7 +366,7 @@ describe("the state of the cluster", () => {
       { ...member, rpcAddr: "h:1" },
       { ...member, id: "b", rpcAddr },
     ];
-    expect(verdictOf({ ...healthy, members } as unknown as ClusterStatus).text).toContain(text);
+    expect(healthOf({ ...healthy, members } as unknown as ClusterStatus).text).toContain(text);
   });
 
   test("has links only to addresses that are a host and a port", () => {

@@ -7,8 +7,8 @@ import { gunzipSync } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { gzipWish } from "../../../src/http/request/accept.js";
-import { compressed, paysForCaller } from "../../../src/http/response/gzip.js";
+import { gzipPreference } from "../../../src/http/request/accept.js";
+import { compressed, shouldCompress } from "../../../src/http/response/gzip.js";
 import { startGateway } from "./harness.js";
 
 async function start() {
@@ -63,7 +63,7 @@ test.each([
   ["gzip;q=0.5, identity", "refused"],
   ["gzip;q=nonsense", "refused"],
 ])("with Accept-Encoding: %s, gzip is %s", (header, wish) => {
-  expect(gzipWish(header)).toBe(wish);
+  expect(gzipPreference(header)).toBe(wish);
 });
 
 test.each([
@@ -75,7 +75,7 @@ test.each([
 ])("for fetch from %s with the headers %j, gzip pays: %s", (remoteAddress, more, pays) => {
   const headers = { "accept-encoding": "gzip, deflate", ...more };
   const request: unknown = { headers, socket: { remoteAddress } };
-  expect(paysForCaller(request as IncomingMessage)).toBe(pays);
+  expect(shouldCompress(request as IncomingMessage)).toBe(pays);
 });
 
 test("a page stays plain if it hardly shrinks, or if too many pages wait", async () => {

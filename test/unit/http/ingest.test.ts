@@ -9,7 +9,7 @@ import { ProglogError } from "../../../src/common/errors.js";
 import type { HttpOptions } from "../../../src/http/options.js";
 import { Access } from "../../../src/security/access.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import {
   call,
   eventually,
@@ -216,7 +216,7 @@ describe("without a leader", () => {
   const lost = new ProglogError("outcome-unknown", "No answer came.");
 
   async function start(options: Partial<HttpOptions> = {}) {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const gateway = await startGateway(options, undefined, undefined, clock);
     const { node } = gateway;
     node.state = "no-quorum";

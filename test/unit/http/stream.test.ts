@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { systemBudget, systemClock } from "../../../src/common/system.js";
 import { eventBatches } from "../../../src/http/response/event-source.js";
 import { outvoted } from "../../../src/replica/refusals.js";
-import { HandClock, turns } from "../client/hand-clock.js";
+import { ManualClock, turns } from "../client/hand-clock.js";
 import { manualClock } from "../storage/simulated.js";
 import {
   call,
@@ -124,7 +124,7 @@ describe("NDJSON", () => {
   });
 
   test("ends normally when the node stops, if its last line is complete", async () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const gateway = await startGateway({}, undefined, undefined, clock);
     const response = call(gateway, "/Data?follow=true", ndjson);
     await eventually(() => gateway.node.openStreams === 1, "the stream waits for a record");
@@ -164,7 +164,7 @@ describe("NDJSON", () => {
   });
 
   test("sends everything to a slow client, and leaves no time limit that would cut it off later", async () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const gateway = await startGateway({}, undefined, undefined, clock);
     add(gateway, 60, Buffer.alloc(500_000, "x"));
     const reader = readerOf(await call(gateway, "/Data", ndjson));

@@ -1,7 +1,7 @@
 /** When a node turns Kafka's clients away. */
 import { expect, test } from "vitest";
 
-import { Absence } from "../../../src/kafka/absence.js";
+import { Unavailability } from "../../../src/kafka/absence.js";
 import { manualClock } from "../storage/simulated.js";
 
 test.each([
@@ -11,7 +11,7 @@ test.each([
   const clock = manualClock();
   let isInTouch = false;
   const sources = { isInTouch: () => isInTouch, isOutvoted: () => false, electionTimeoutMs };
-  const absence = new Absence(sources, clock);
+  const absence = new Unavailability(sources, clock);
   const after = (passedMs: number): boolean => {
     clock.advance(passedMs);
     return absence.check();
@@ -25,5 +25,5 @@ test.each([
 
 test("an outvoted node is absent at once", () => {
   const sources = { isInTouch: () => false, isOutvoted: () => true, electionTimeoutMs: 600 };
-  expect(new Absence(sources, manualClock()).check()).toBe(true);
+  expect(new Unavailability(sources, manualClock()).check()).toBe(true);
 });

@@ -7,7 +7,7 @@ import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
 import { plainCaller } from "../../../src/common/caller.js";
 import { Brokers } from "../../../src/kafka/brokers.js";
 import { Session } from "../../../src/kafka/session.js";
-import type { Offer, SessionApi } from "../../../src/kafka/session.js";
+import type { ApiVersionRanges, SessionApi } from "../../../src/kafka/session.js";
 import { tablesWith } from "./invented-requests.js";
 
 interface World {
@@ -79,7 +79,9 @@ test("a node promises only what all members know by the disk format", () => {
   const offerAt = (format: number): Record<string, number> => {
     const apiVersions = tablesWith(brokersOf(["a"], { format })).get(18) as SessionApi;
     const answer = apiVersions.greet({}, new Session({}, plainCaller), 3, 0);
-    return Object.fromEntries((answer as { apis: Offer }).apis.map((row) => [row.name, row.last]));
+    return Object.fromEntries(
+      (answer as { apis: ApiVersionRanges }).apis.map((row) => [row.name, row.last]),
+    );
   };
   expect(Object.keys(offerAt(3))).toHaveLength(27);
   expect(offerAt(3)).toMatchObject({ Metadata: 9, Fetch: 12 });

@@ -16,7 +16,7 @@ import { bytes, int8, list } from "../../../src/kafka/wire/types.js";
 import { Access } from "../../../src/security/access.js";
 import { encodeRequest, framed } from "../../e2e/kafka/raw-client.js";
 import { accessContent } from "../../support/security/tokens.js";
-import { HandClock, turns } from "../client/hand-clock.js";
+import { ManualClock, turns } from "../client/hand-clock.js";
 
 const kibibyte = 1024;
 const messages = {
@@ -74,7 +74,7 @@ interface Started {
 }
 
 function world({ proceeds = true } = {}) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const started: Started[] = [];
   const causes: string[] = [];
   const connections: Connection[] = [];

@@ -19,7 +19,7 @@ import { manualClock, settled } from "../storage/simulated.js";
 const retention = { retentionBytes: 0, retentionMs: 0 };
 export const outside = { generation: -1, memberId: "" };
 
-export type Terms = Partial<KafkaCall>;
+export type CallOverrides = Partial<KafkaCall>;
 export interface Outcome {
   readonly errorCode: number;
 }
@@ -99,7 +99,11 @@ export class Node {
     );
   }
 
-  async ask<Answer = Outcome>(name: string, request: object, terms: Terms = {}): Promise<Answer> {
+  async ask<Answer = Outcome>(
+    name: string,
+    request: object,
+    terms: CallOverrides = {},
+  ): Promise<Answer> {
     const call = {
       ...{ version: 3, clientId: "c", clientHost: "h", signal: new AbortController().signal },
       ...{ may: () => true, proceed: () => undefined, reserve: async () => undefined },
@@ -108,11 +112,11 @@ export class Node {
     return (await this.api(name).handle({ groupId: "g", ...request }, call)) as Answer;
   }
 
-  async code(name: string, request: object, terms?: Terms): Promise<number> {
+  async code(name: string, request: object, terms?: CallOverrides): Promise<number> {
     return (await this.ask(name, request, terms)).errorCode;
   }
 
-  async join(request: object = {}, terms?: Terms): Promise<Joined & Outcome> {
+  async join(request: object = {}, terms?: CallOverrides): Promise<Joined & Outcome> {
     const protocols = [{ name: "range", metadata: subscription("t") }];
     const timeouts = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 30_000 };
     const usual = { memberId: "", instanceId: null, protocolType: "consumer", protocols };
@@ -140,7 +144,7 @@ export class Node {
   async commit(
     who: Membership & { groupId?: string; note?: string },
     offsets: readonly number[],
-    terms?: Terms,
+    terms?: CallOverrides,
   ): Promise<number[]> {
     const partitions = offsets.map((offset, index) => ({ index, offset, note: who.note ?? "" }));
     const request = { ...who, topics: [{ name: "t", partitions }] };
@@ -157,7 +161,7 @@ export class Node {
     return topics.flatMap(({ partitions }) => partitions.map((one) => `${one.offset}${one.note}`));
   }
 
-  async groups(name: string, terms?: Terms): Promise<object[]> {
+  async groups(name: string, terms?: CallOverrides): Promise<object[]> {
     const request = { groupIds: ["g"], states: [], types: [] };
     return (await this.ask<{ groups: object[] }>(name, request, terms)).groups;
   }

@@ -1,7 +1,7 @@
 /** The APIs of groups, over three real replicas and with a clock that the test moves. */
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { surveyWork } from "../../../src/kafka/api.js";
+import { fullScanWork } from "../../../src/kafka/api.js";
 import type { KafkaCall } from "../../../src/kafka/api.js";
 import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
 import { codes } from "../../../src/kafka/wire/codes.js";
@@ -11,11 +11,11 @@ import { cursorNameOf, groupOf } from "../../../src/service/cursors/group-names.
 import { ReplicaNet, until } from "../replica/replica-net.js";
 import { settled } from "../storage/simulated.js";
 import { Node, outside, subscription } from "./group-node.js";
-import type { ByTopic, Outcome, Terms } from "./group-node.js";
+import type { ByTopic, CallOverrides, Outcome } from "./group-node.js";
 
 const dayMs = 86_400_000;
-const reader: Terms = { may: (right) => right === "read" };
-const stranger: Terms = { may: (_right, topic) => topic === "other" };
+const reader: CallOverrides = { may: (right) => right === "read" };
+const stranger: CallOverrides = { may: (_right, topic) => topic === "other" };
 
 let net: ReplicaNet;
 let node: Node;
@@ -289,13 +289,13 @@ test("a caller that may only use other logs can't see or disturb a group", async
   expect(all).toMatchObject({ errorCode: 0, topics: [] });
   const one = await node.ask("OffsetFetch", { topics: [{ name: "t", partitions: [0] }] }, stranger);
   expect(one).toMatchObject({ topics: [{ partitions: [{ offset: -1, errorCode: 29 }] }] });
-  const sibling: Terms = { may: (_right, topic) => topic === "t" };
+  const sibling: CallOverrides = { may: (_right, topic) => topic === "t" };
   expect(await node.groups("DescribeGroups", sibling)).toMatchObject([{ members: [{}, {}] }]);
 });
 
 test("a description has the caller's operations if it asks for them", async () => {
   await start();
-  const operationsOf = async (hasOperations: boolean, terms?: Terms): Promise<unknown> => {
+  const operationsOf = async (hasOperations: boolean, terms?: CallOverrides): Promise<unknown> => {
     type Answer = { groups: { operations: number }[] };
     const request = { groupIds: ["g"], hasOperations };
     return (await node.ask<Answer>("DescribeGroups", request, terms)).groups[0]?.operations;
@@ -327,7 +327,7 @@ test("offsets are deleted only if no member reads their topic", async () => {
   const members = await node.pair();
   await node.commit(members[0], [1, 0]);
   const request = { topics: [{ name: "t", partitions: [1, 2] }] };
-  const codesOf = async (terms?: Terms): Promise<number[] | undefined> => {
+  const codesOf = async (terms?: CallOverrides): Promise<number[] | undefined> => {
     const { topics } = await node.ask<ByTopic<Outcome>>("OffsetDelete", request, terms);
     return topics[0]?.partitions.map(({ errorCode }) => errorCode);
   };
@@ -350,7 +350,7 @@ test.each(["ListGroups", "DescribeGroups", "DeleteGroups", "OffsetFetch", "Offse
     };
     const topics = name === "OffsetFetch" ? null : [];
     await node.ask(name, { states: [], types: [], groupIds: ["g"], topics }, { turn });
-    expect(work).toBeGreaterThanOrEqual(surveyWork);
+    expect(work).toBeGreaterThanOrEqual(fullScanWork);
   },
 );
 

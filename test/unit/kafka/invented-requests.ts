@@ -1,13 +1,13 @@
 /** Well-formed requests with random contents, for every API and version that a listener offers. */
 import { WorkBudget } from "../../../src/common/work-budget.js";
 import { Brokers } from "../../../src/kafka/brokers.js";
-import { offeredApis } from "../../../src/kafka/offer.js";
+import { supportedApis } from "../../../src/kafka/offer.js";
 import type { Tables } from "../../../src/kafka/wire/messages.js";
 import { Reader } from "../../../src/kafka/wire/reader.js";
 import type { Layout } from "../../../src/kafka/wire/reader.js";
 import { silentLogger } from "../../../src/observability/logger.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 /** Stands for the services of a node. No handler runs, so nothing depends on what they answer. */
 const anything: never = new Proxy(() => undefined, {
@@ -19,14 +19,14 @@ const anything: never = new Proxy(() => undefined, {
 export const tables = tablesWith(new Brokers(anything));
 
 export function tablesWith(brokers: Brokers): ReadonlyMap<number, Tables> {
-  return offeredApis({
+  return supportedApis({
     services: anything,
     brokers,
     newTopics: { partitions: 1, isOnDemand: true },
     protocol: "PLAINTEXT",
     limits: { recordBytesMax: 1024, appendBytesMax: 4096 },
-    clock: new HandClock(),
-    budget: new WorkBudget(new HandClock()),
+    clock: new ManualClock(),
+    budget: new WorkBudget(new ManualClock()),
     random: new SeededRandom(1),
     logger: silentLogger,
     stopping: new AbortController().signal,
@@ -82,14 +82,14 @@ class Inventor extends Reader {
   override skipTags(): void {}
 }
 
-export interface Invented {
+export interface RandomRequest {
   readonly api: Tables;
   readonly version: number;
   readonly request: unknown;
   readonly response: unknown;
 }
 
-export function invent(random: SeededRandom, apis = [...tables.values()]): Invented {
+export function randomRequest(random: SeededRandom, apis = [...tables.values()]): RandomRequest {
   const api = random.pick(apis);
   const version = random.integer(...api.versions);
   const isFlexible = version >= (api.flexibleFrom ?? Infinity);

@@ -9,7 +9,7 @@ import { decodeRequest, encodeResponse } from "../../../src/kafka/wire/messages.
 import { itemCountMax, MalformedError } from "../../../src/kafka/wire/reader.js";
 import { bytes, list, struct } from "../../../src/kafka/wire/types.js";
 import { decodeResponse, encodeRequest } from "../../e2e/kafka/raw-client.js";
-import { invent, tables } from "./invented-requests.js";
+import { randomRequest, tables } from "./invented-requests.js";
 import { damaged, forSeeds, fuzzing, randomBytes } from "./records/seeds.js";
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
@@ -23,7 +23,7 @@ test("the APIs of release 0.3.0 and the admin calls of Kafka 2.8 are offered", (
 
 test("every message is read as it was written", fuzzing, async () => {
   await forSeeds(2000, async (random) => {
-    const { api, version, request, response } = invent(random);
+    const { api, version, request, response } = randomRequest(random);
     const decoded = decodeRequest(encodeRequest(api, version, request, 7), tables);
     expect([decoded.version, decoded.correlationId, decoded.request]).toEqual([
       version,
@@ -38,7 +38,7 @@ test("every message is read as it was written", fuzzing, async () => {
 
 test("any bytes are a request or malformed, and no part of a request is one", fuzzing, async () => {
   await forSeeds(2000, async (random) => {
-    const { api, version, request } = invent(random);
+    const { api, version, request } = randomRequest(random);
     const whole = encodeRequest(api, version, request);
     const part = whole.subarray(0, random.integer(0, whole.length - 1));
     expect(() => decodeRequest(part, tables)).toThrow(MalformedError);

@@ -5,7 +5,7 @@ import { present } from "../../../src/common/assert.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { Api } from "../../../src/kafka/api.js";
 import { Brokers } from "../../../src/kafka/brokers.js";
-import { offeredApis } from "../../../src/kafka/offer.js";
+import { supportedApis } from "../../../src/kafka/offer.js";
 import { retriedCodes, withRetriedCodes } from "../../../src/kafka/retried-codes.js";
 import { codes } from "../../../src/kafka/wire/codes.js";
 import { uuid } from "../../../src/kafka/wire/types.js";
@@ -14,7 +14,7 @@ import { TestCluster } from "../../../src/testing/index.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { batchOf, recordWith } from "../../support/kafka-batches.js";
 import { subscription } from "./group-node.js";
-import { invent, tables } from "./invented-requests.js";
+import { randomRequest, tables } from "./invented-requests.js";
 import { anyCall } from "./records/record-node.js";
 
 type Node = TestCluster["nodes"][number];
@@ -109,7 +109,7 @@ class Broker {
       kafkaAddrOf: () => "host:9092",
       hasFailed: () => false,
     });
-    const offer = offeredApis({
+    const offer = supportedApis({
       ...{ services: core, brokers, clock, budget: core.replica.budget, logger: silentLogger },
       ...{ newTopics: { partitions: 1, isOnDemand: true }, protocol: "PLAINTEXT" },
       limits: { recordBytesMax: 1024, appendBytesMax: 4096 },
@@ -145,7 +145,7 @@ class Broker {
     const random = new SeededRandom(2);
     const others = this.#apis.filter(({ name }) => !(name in retriedCodes));
     const asking = others.map(async (api) => {
-      const answer = await this.ask(api.name, invent(random, [api]).request as object);
+      const answer = await this.ask(api.name, randomRequest(random, [api]).request as object);
       return [api.name, answer === "close" ? answer : codesIn(answer)];
     });
     return Promise.all(asking);

@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 
 import { expect, test, vi } from "vitest";
 
-import { KeyPages } from "../../../src/machine/key-pages.js";
+import { IdempotencyKeys } from "../../../src/machine/key-pages.js";
 import { Producers, certaintyMs } from "../../../src/machine/producers.js";
 import {
   decodeCheckpoint,
@@ -104,7 +104,7 @@ test("keys whose digests start alike, or share a bucket on another node, are spr
   /** How many of these digests a look-up of another key has to compare. */
   const comparisons = (digests: readonly string[], salt: string): number => {
     const row = { page: 0, position: 0, timestampMs: 0, digests: digests.join(""), appends: "" };
-    const pages = new KeyPages([row], { keys: 1000, salt }, clock);
+    const pages = new IdempotencyKeys([row], { keys: 1000, salt }, clock);
     const compare = vi.spyOn(String.prototype, "startsWith");
     pages.appendsOf("wanted");
     const { length } = compare.mock.calls;

@@ -11,11 +11,11 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { openTracer } from "../../../src/agent/tracer.js";
 import type { TracedRequest, Tracer } from "../../../src/observability/tracing.js";
 import { chained } from "../../support/security/certificates.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { TraceCollector } from "./trace-collector.js";
 
 /** A clock whose wall time can be changed without the other. */
-class WallClock extends HandClock {
+class WallClock extends ManualClock {
   aheadMs = 0;
 
   override wallNow(): number {
@@ -77,7 +77,7 @@ test("the collector's authority may be an intermediate one", async () => {
   vi.stubEnv("OTEL_EXPORTER_OTLP_CERTIFICATE", join(directory, "ca.pem"));
   const otlpEndpoint = `https://localhost:${(server.address() as AddressInfo).port}`;
   const logger = { warn: vi.fn() };
-  const tracer = await openTracer({ otlpEndpoint, nodeName: "n1" }, new HandClock(), logger);
+  const tracer = await openTracer({ otlpEndpoint, nodeName: "n1" }, new ManualClock(), logger);
   vi.unstubAllEnvs();
   tracer?.begin(request)?.end();
   await tracer?.close(1000);

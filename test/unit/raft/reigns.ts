@@ -19,7 +19,7 @@ const seedRate = 0.2;
 /** Ticks for a majority to elect a leader: enough for two campaigns and some lost messages. */
 const electionTicksMax = 45;
 
-export class Reigns {
+export class LeaderChurn {
   /** Small, so that entries travel one by one, and one can arrive without the next. */
   readonly appendBytesMax: number;
   readonly #random: SeededRandom;
@@ -35,9 +35,9 @@ export class Reigns {
   }
 
   /** The reigns of a seed, or undefined if it has none. */
-  static of(seed: number, propose: (id: string) => void): Reigns | undefined {
+  static of(seed: number, propose: (id: string) => void): LeaderChurn | undefined {
     const random = new SeededRandom(seed, "reigns 78");
-    return random.chance(seedRate) ? new Reigns(random, propose) : undefined;
+    return random.chance(seedRate) ? new LeaderChurn(random, propose) : undefined;
   }
 
   isDue(): boolean {

@@ -11,7 +11,7 @@ import type { Random } from "../../../src/common/random.js";
 import { raftDefaults } from "../../../src/raft/index.js";
 import type { ConfigurationChange, Message } from "../../../src/raft/index.js";
 import { configurationOf, member, Network } from "./network.js";
-import { Reigns } from "./reigns.js";
+import { LeaderChurn } from "./reigns.js";
 
 /** A small random generator (mulberry32), so that a seed means the same run everywhere. */
 export function seededRandom(seed: number): Random {
@@ -70,7 +70,7 @@ export class Simulation {
   readonly #faults: Faults;
   readonly #requests: Requests;
   readonly #ids: readonly string[];
-  readonly #reigns: Reigns | undefined;
+  readonly #reigns: LeaderChurn | undefined;
   #nextId = 1;
 
   constructor(seed: number, log?: (line: string) => void) {
@@ -104,7 +104,7 @@ export class Simulation {
     };
     const none = { elections: 0, committed: 0, reads: 0, snapshots: 0 };
     this.tally = { ...none, changes: 0, transfers: 0, crashes: 0 };
-    this.#reigns = Reigns.of(seed, (id) => {
+    this.#reigns = LeaderChurn.of(seed, (id) => {
       const number = this.#takeNumber();
       this.network.propose(id, number, `x${number}`);
     });

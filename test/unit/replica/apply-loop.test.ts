@@ -10,7 +10,7 @@ import type { Entry, Message } from "../../../src/raft/index.js";
 import { frameOf } from "../../../src/replica/entry-frame.js";
 import type { ReplicaParts } from "../../../src/replica/loop.js";
 import { Replica } from "../../../src/replica/replica.js";
-import { ReadAges } from "../../../src/storage/disk/read-ages.js";
+import { ReadLatency } from "../../../src/storage/disk/read-ages.js";
 import { seededRandom, testReplicaOptions, until } from "./replica-net.js";
 
 const members = ["follower", "one", "other"].map((id) => ({
@@ -104,7 +104,7 @@ function follower(
       onRewritten: nothing,
     },
     checkpoints: { save: later, close: later },
-    disk: { freeBytes: async () => 1e12, readAges: new ReadAges() },
+    disk: { freeBytes: async () => 1e12, readAges: new ReadLatency() },
     logger: { debug: nothing, info: nothing, warn: nothing, error: nothing },
   };
   const replica = new Replica(parts as unknown as ReplicaParts);

@@ -5,7 +5,7 @@ import { Checkpointer } from "../../../src/replica/checkpointer.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
-import { EntryPlaces } from "../../../src/storage/raft-log/entry-places.js";
+import { EntryLocations } from "../../../src/storage/raft-log/entry-places.js";
 import type { RaftLogStore } from "../../../src/storage/raft-log/raft-log.js";
 import { settled } from "../storage/simulated.js";
 
@@ -64,7 +64,7 @@ beforeEach(() => {
       },
     },
     raftLog: {
-      places: new EntryPlaces(),
+      places: new EntryLocations(),
       indexBehind: (bytes: number) => (bytes === 50 ? behindIndex : 1000),
       truncatePrefix: (index: number) => steps.push(`truncate ${String(index)}`),
     } as unknown as RaftLogStore,

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
 import type { RaftStatus } from "../../../src/raft/index.js";
-import { CopyWaits, memberDisksOf } from "../../../src/replica/copy-waits.js";
+import { memberDisksOf, ReplicationWaits } from "../../../src/replica/copy-waits.js";
 import type { CopiesHeld, CopyCount } from "../../../src/replica/copy-waits.js";
 
 const later = Number.MAX_SAFE_INTEGER;
@@ -12,7 +12,7 @@ function world(countMax = 10) {
   const disks: Record<string, number> = { a: 5, b: 3, c: 0 };
   const leader = { isLeading: true, now: 0 };
   const clock = { ...systemClock, now: () => leader.now };
-  const waits = new CopyWaits(clock, countMax, () =>
+  const waits = new ReplicationWaits(clock, countMax, () =>
     leader.isLeading
       ? { memberIds: Object.keys(disks), durableIndex: (id) => disks[id] ?? 0 }
       : undefined,

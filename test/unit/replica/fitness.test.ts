@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 
 import { readingOf } from "../../../src/agent/node-metrics.js";
 import { Metrics } from "../../../src/observability/metrics.js";
-import { ReadAges } from "../../../src/storage/disk/read-ages.js";
+import { ReadLatency } from "../../../src/storage/disk/read-ages.js";
 import type { TestCluster, TestNode } from "../../../src/testing/index.js";
 import { diskOf, simulatedOf, tunedCluster } from "../../support/tuned-cluster.js";
 import { coreOf } from "../service/cleaning/world.js";
@@ -77,7 +77,7 @@ test("a full leader stays and answers reads if one of three nodes is down", asyn
 });
 
 test("the age of reads is that of the oldest, or of a slower one just before", () => {
-  const ages = new ReadAges();
+  const ages = new ReadLatency();
   const [first, twin] = [ages.start(), ages.start()];
   expect([ages.tick(), ages.tick()]).toEqual([1, 2]);
   ages.end(twin);

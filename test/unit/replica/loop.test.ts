@@ -16,7 +16,7 @@ import { Replica } from "../../../src/replica/replica.js";
 import type { FetchedSnapshot } from "../../../src/replica/snapshot/snapshot-installing.js";
 import type { ReplicaObserver } from "../../../src/replica/watch/observer.js";
 import { DamageError } from "../../../src/storage/damage.js";
-import { ReadAges } from "../../../src/storage/disk/read-ages.js";
+import { ReadLatency } from "../../../src/storage/disk/read-ages.js";
 import { readHeader } from "../../../src/storage/frame.js";
 import { manualClock, outcomeOf, settled } from "../storage/simulated.js";
 import type { ManualClock } from "../storage/simulated.js";
@@ -164,7 +164,7 @@ class Bench {
         close: later,
       },
       budget: new WorkBudget(this.clock),
-      disk: { freeBytes: async () => Promise.resolve(1e12), readAges: new ReadAges() },
+      disk: { freeBytes: async () => Promise.resolve(1e12), readAges: new ReadLatency() },
       logger: { debug: nothing, info: nothing, warn: nothing, error: nothing },
       transport: {
         send: (message: Message) => {

@@ -5,7 +5,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
-import { Pace } from "../../../src/replica/pace.js";
+import { ProposalBatcher } from "../../../src/replica/pace.js";
 import { manualClock } from "../storage/simulated.js";
 import { append, ReplicaNet } from "./replica-net.js";
 
@@ -16,7 +16,7 @@ function leader(activeShare: number, hasBacklog: boolean) {
     activeMs: (): number => activeShare * clock.now(),
   });
   const world = { clock, hasBacklog, ran: "" };
-  const pace = new Pace(clock, () => world.hasBacklog);
+  const pace = new ProposalBatcher(clock, () => world.hasBacklog);
   for (const ms of [0, 0, 100]) {
     clock.advance(ms);
     pace.add(() => undefined);

@@ -18,7 +18,7 @@ import type {
   SnapshotPart,
   SnapshotRequest,
 } from "../../../src/replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiving } from "../../../src/replica/snapshot/snapshot-receiving.js";
+import { SnapshotReceiver } from "../../../src/replica/snapshot/snapshot-receiving.js";
 import type { Transport } from "../../../src/replica/transport.js";
 import type { Checkpoint, CheckpointStore } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
@@ -187,7 +187,7 @@ export class ReplicaNet {
     });
     host.replica = replica;
     replica.start(
-      new SnapshotReceiving({
+      new SnapshotReceiver({
         disk: host.disk,
         logs: replica.logs,
         checkpoints: host.checkpoints,

@@ -5,7 +5,7 @@ import { present } from "../../../src/common/assert.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { encodeAtomic } from "../../../src/machine/command.js";
 import { noteDropped } from "../../../src/restore/dropped-entries.js";
-import { HeldLogs } from "../../../src/restore/held-logs.js";
+import { LogExtents } from "../../../src/restore/held-logs.js";
 import { recover } from "../../../src/restore/recover.js";
 import { restore } from "../../../src/restore/restore.js";
 import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
@@ -77,7 +77,7 @@ test("a dry run counts the records of each part", () => {
   const records = encodeRecords([{ value: Buffer.from("v") }]);
   const data = encodeAtomic({ parts: [1, 0].map((log) => ({ log, records, count: 1 })) }, 1000);
   const entry = { index: 3, term: 1, kind: "command", data } as const;
-  const held = new HeldLogs(emptyCheckpoint);
+  const held = new LogExtents(emptyCheckpoint);
   held.note(entry);
   expect(held.default.endOffsetMax).toBe(1);
   const dropped = { firstIndex: 3, kinds: {}, records: {}, erasureCount: 0, unreadableCount: 0 };

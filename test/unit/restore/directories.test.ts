@@ -6,12 +6,17 @@ import { describe, expect, test } from "vitest";
 import { encodeCommand } from "../../../src/machine/command.js";
 import type { Entry } from "../../../src/raft/index.js";
 import { whyNotBefore } from "../../../src/restore/dropped-entries.js";
-import { foundCluster, founded, keepAll, whileLocked } from "../../../src/restore/founding.js";
+import {
+  bootstrapCluster,
+  bootstrapState,
+  unlimitedRetention,
+  whileLocked,
+} from "../../../src/restore/founding.js";
 import { entriesAfter, logEnd } from "../../../src/restore/held-entries.js";
 import { spareBytes } from "../../../src/restore/offline-logs.js";
 import { recover } from "../../../src/restore/recover.js";
 import { replayed } from "../../../src/restore/replay.js";
-import { RestoreRoom } from "../../../src/restore/restore-room.js";
+import { RestoreSpace } from "../../../src/restore/restore-room.js";
 import { restore } from "../../../src/restore/restore.js";
 import type { RestoreParts } from "../../../src/restore/restore.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
@@ -35,7 +40,7 @@ const empty = { segments: [], startOffset: 0, endOffset: 0 };
 const named = {
   ...firstState.named,
   nextLog: 2,
-  logs: [{ row: { log: 1, name: "a", ...keepAll }, state: empty }],
+  logs: [{ row: { log: 1, name: "a", ...unlimitedRetention }, state: empty }],
 };
 
 function partsOf(disk: QuickDisk) {
@@ -53,8 +58,8 @@ function partsOf(disk: QuickDisk) {
 /** A restored directory at entry 2, whose Raft log then gets this term and these entries. */
 async function directoryWith(fields: Partial<Checkpoint> = {}, term = 1, entries: Entry[] = []) {
   const disk = quickDisk();
-  const checkpoint = { ...founded(partsOf(disk), ids, { ...firstState, named }), ...fields };
-  await foundCluster(partsOf(disk), { ids, bytes: 0 }, async () => ({ checkpoint }));
+  const checkpoint = { ...bootstrapState(partsOf(disk), ids, { ...firstState, named }), ...fields };
+  await bootstrapCluster(partsOf(disk), { ids, bytes: 0 }, async () => ({ checkpoint }));
   const { log } = await openLog(disk, { fileBytes: 8192 });
   await append(log, {
     hardState: { term, vote: "" },
@@ -198,7 +203,9 @@ describe("a restore", () => {
       };
       throw new Error("failed");
     };
-    await expect(foundCluster(partsOf(disk), { ids, bytes: 0 }, write)).rejects.toThrow("failed");
+    await expect(bootstrapCluster(partsOf(disk), { ids, bytes: 0 }, write)).rejects.toThrow(
+      "failed",
+    );
     disk.onCall = undefined;
     for (const fork of forks) {
       fork.onCall = undefined;
@@ -217,7 +224,7 @@ describe("a restore", () => {
       formerClusterId: "x",
       restored: { position: 0, leaderEpoch: 2 ** 30 },
     };
-    const state = founded(partsOf(quickDisk()), ids, saved);
+    const state = bootstrapState(partsOf(quickDisk()), ids, saved);
     expect(state).toMatchObject({
       appliedIndex: 9,
       appliedTerm: 1,
@@ -232,7 +239,7 @@ describe("a restore", () => {
     const logs = [{ row: { log: 1, name: "a", ...settings }, state: empty }];
     const checkpoint = { ...firstState, named: { ...named, defaultRetention: settings, logs } };
     const disk = quickDisk();
-    await foundCluster(
+    await bootstrapCluster(
       { ...partsOf(disk), keepsRetention: false },
       { ids, bytes: 0 },
       async () => ({ checkpoint }),
@@ -246,7 +253,7 @@ describe("a restore", () => {
   });
 
   test("needs room for its records, two Raft files and the checkpoint", () => {
-    const room = new RestoreRoom(5 + 2 * 100 + spareBytes, 100);
+    const room = new RestoreSpace(5 + 2 * 100 + spareBytes, 100);
     room.check(5);
     expect(() => room.check(6)).toThrow("free bytes");
   });

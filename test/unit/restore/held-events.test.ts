@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { queueDefaults } from "../../../src/common/api/queue-settings.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { encodeAppends, encodeCommand } from "../../../src/machine/command.js";
-import { HeldLogs } from "../../../src/restore/held-logs.js";
+import { LogExtents } from "../../../src/restore/held-logs.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { frameKinds } from "../../../src/storage/frame.js";
 
@@ -17,7 +17,7 @@ const append = {
 };
 
 test.each(["the checkpoint", "an entry"])("counts the events of a queue from %s", (source) => {
-  const held = new HeldLogs({ ...emptyCheckpoint, queues: source === "an entry" ? [] : [row] });
+  const held = new LogExtents({ ...emptyCheckpoint, queues: source === "an entry" ? [] : [row] });
   const endAfter = (data: Buffer): number | undefined => {
     held.note({ index: 3, term: 1, kind: "command", data });
     return held.named[0]?.endOffsetMax;

@@ -9,8 +9,13 @@ import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { recover } from "../../../src/restore/recover.js";
 import type { Recovered, RecoverParts } from "../../../src/restore/recover.js";
 import { Replay } from "../../../src/restore/replay.js";
-import { compare, isFurther, parseSurveys, surveyOf } from "../../../src/restore/survivors.js";
-import type { Survey } from "../../../src/restore/survivors.js";
+import {
+  compare,
+  isFurther,
+  nodeReportOf,
+  parseNodeReports,
+} from "../../../src/restore/survivors.js";
+import type { NodeReport } from "../../../src/restore/survivors.js";
 import { nodeOptions } from "../../../src/agent/options/options.js";
 import { droppedLines, verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";
 import { present } from "../../../src/common/assert.js";
@@ -329,7 +334,7 @@ describe("recovery", () => {
     const disk = await damaged();
     const held = { identity: await readIdentity(disk) };
     const inspection = { held, faults: [{ file: "raft/1.raft" }] } as never;
-    const found = await surveyOf("d", { disk, clock: manualClock() }, inspection);
+    const found = await nodeReportOf("d", { disk, clock: manualClock() }, inspection);
     const survey = present(found, "it has an identity");
     const { endOffset, keptDirectory } = await recovered(disk, { acceptsDamage: true });
     expect([1, 2]).toContain(values.length - endOffset - (survey.stranded?.records[0] ?? 0));
@@ -405,7 +410,7 @@ describe("an entry that can't be applied", () => {
   async function surveyed(disk: SimulatedDisk, beforeEntry?: number) {
     const checkpoint = await new SimulatedCheckpoints(disk).load();
     const held = { identity: await readIdentity(disk), checkpoint, raft: undefined };
-    return surveyOf(
+    return nodeReportOf(
       "/a",
       { disk, clock: manualClock(), beforeEntry },
       { held, faults: [], lines: [] },
@@ -504,7 +509,7 @@ describe("an entry that can't be applied", () => {
 
 describe("a survey", () => {
   const member = (id: string) => ({ id, name: id, rpcAddr: "", httpAddr: "" });
-  const survey = (nodeId: string, lastTerm: number, lastIndex: number, voters = 3): Survey => ({
+  const survey = (nodeId: string, lastTerm: number, lastIndex: number, voters = 3): NodeReport => ({
     directory: `/${nodeId}`,
     nodeId,
     name: nodeId,
@@ -536,8 +541,11 @@ describe("a survey", () => {
     const identity = present(await readIdentity(disk), "it has an identity");
     const checkpoint = await new SimulatedCheckpoints(disk).load();
     const inspection = { held: { identity, checkpoint, raft: undefined }, faults: [], lines: [] };
-    const look = async (): Promise<Survey> =>
-      present(await surveyOf("/a", { disk, clock: manualClock() }, inspection), "it's a node's");
+    const look = async (): Promise<NodeReport> =>
+      present(
+        await nodeReportOf("/a", { disk, clock: manualClock() }, inspection),
+        "it's a node's",
+      );
     const plain = await look();
     await saveOutvoted({ disk, identity }, { index: 1, parts: [], sides: [], verdict: "outvoted" });
     const outvoted = await look();
@@ -578,10 +586,10 @@ describe("a survey", () => {
 
   test("is read from a report, and other text is refused", () => {
     const report = JSON.stringify({ directories: [survey("a", 1, 1)] });
-    expect(parseSurveys(report)).toEqual([survey("a", 1, 1)]);
+    expect(parseNodeReports(report)).toEqual([survey("a", 1, 1)]);
     const badLogs = JSON.stringify({ directories: [{ ...survey("a", 1, 1), logs: [null] }] });
     for (const text of ["", "{}", "[]", '{"directories":[{}]}', '{"directories":1}', badLogs]) {
-      expect(parseSurveys(text)).toBeUndefined();
+      expect(parseNodeReports(text)).toBeUndefined();
     }
   });
 });

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { present } from "../../../src/common/assert.js";
 import { formatFor } from "../../../src/common/formats.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import { keepAll } from "../../../src/restore/founding.js";
+import { unlimitedRetention } from "../../../src/restore/founding.js";
 import { replacing } from "../../../src/restore/new-numbers.js";
 import { syncBytes } from "../../../src/restore/offline-logs.js";
 import { restore } from "../../../src/restore/restore.js";
@@ -26,7 +26,7 @@ async function partsOf(disk: SimulatedDisk, name: string, sizes = [1]) {
     async (bytes) => void chunks.push(bytes),
     random,
     { clusterId, startOffset: 0, takenMs: 1 },
-    { kind: "log", log: { name, ...keepAll } },
+    { kind: "log", log: { name, ...unlimitedRetention } },
   );
   for (const [offset, size] of sizes.entries()) {
     const records = encodeRecords([{ value: Buffer.alloc(size) }]);

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";
-import { compare, surveyOf } from "../../../src/restore/survivors.js";
+import { compare, nodeReportOf } from "../../../src/restore/survivors.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { encodeAppends, encodeCommand, encodeParts } from "../../../src/machine/command.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
@@ -63,7 +63,7 @@ test("a survey counts everything after the checkpoint, in entries and in records
   await log.close();
   const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
   expect(held.raft.files.length).toBeGreaterThan(1);
-  const survey = await surveyOf(
+  const survey = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },
@@ -95,7 +95,7 @@ test("a survey relies on the checkpoint if a snapshot has replaced the log, or t
   const whole = { commitIndex: 2, lastIndex: 2, lastTerm: 1, endOffsetMax: 7, term: 1, ...older };
   for (const raft of [await findRaftLog(disk, "raft"), undefined]) {
     const held = { identity, checkpoint, raft };
-    const survey = await surveyOf(
+    const survey = await nodeReportOf(
       "/a",
       { disk, clock: manualClock() },
       { held, faults: [], lines: [] },
@@ -110,14 +110,18 @@ test("a survey reports missing entries between the checkpoint and the log only o
   await append(log, { hardState: { term: 1, vote: "" }, frames: [records(5, 1, 50)] });
   await log.close();
   const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
-  const first = await surveyOf(
+  const first = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },
   );
   expect(first?.damage).toHaveLength(1);
   const faults = [...(first?.damage ?? [])];
-  const again = await surveyOf("/a", { disk, clock: manualClock() }, { held, faults, lines: [] });
+  const again = await nodeReportOf(
+    "/a",
+    { disk, clock: manualClock() },
+    { held, faults, lines: [] },
+  );
   expect(again?.damage).toEqual(first?.damage);
 });
 
@@ -135,7 +139,7 @@ test("a survey counts the partitions that a topic has gained", async () => {
   await append(log, { hardState: { term: 1, vote: "" }, frames });
   await log.close();
   const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
-  const survey = await surveyOf(
+  const survey = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },
@@ -152,7 +156,7 @@ test("a survey counts the entries before the damage in a Raft log", async () => 
   const { files } = await findRaftLog(disk, "raft");
   await writeAll(await disk.open(files.at(-1)?.path ?? ""), 0, Buffer.alloc(64, 0xaa));
   const held = { identity, checkpoint, raft: undefined };
-  const survey = await surveyOf(
+  const survey = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },
@@ -168,7 +172,7 @@ test.each([true, false])("the verdict names the bucket if it has a backup: %s", 
   const bucket = { address: "s3://name", bases: [], cleanIndex: 0, ...journal };
   const raft = await findRaftLog(disk, "raft");
   const held = { identity, checkpoint: { ...checkpoint, bucket }, raft };
-  const survey = await surveyOf(
+  const survey = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },

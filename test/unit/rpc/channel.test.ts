@@ -6,7 +6,7 @@ import { setMaxListeners } from "node:events";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { WaitLimit } from "../../../src/client/core/wait-limit.js";
+import { ConsumerTimeout } from "../../../src/client/core/wait-limit.js";
 import { Channels } from "../../../src/client/grpc/channel.js";
 import { BatchReader } from "../../../src/client/grpc/consume/batch-reader.js";
 import { LogReads } from "../../../src/client/grpc/consume/log-reads.js";
@@ -38,7 +38,7 @@ function batchesOf(
   { offset, follow = false, signal = never }: Range,
   reads = readsOf(channels, address),
 ): AsyncGenerator<RecordBatch, void, undefined> {
-  const limit = new WaitLimit(systemClock, undefined);
+  const limit = new ConsumerTimeout(systemClock, undefined);
   const terms = { consistency: "local", signal, limit, deadlineMs: Infinity } as const;
   return new RangeReader(reads, { from: offset, follow, ...terms }).batches();
 }

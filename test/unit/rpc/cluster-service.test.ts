@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
 import type { ExplainResponse, GetStatusResponse } from "../../../src/gen/cluster/v1/cluster.js";
-import type { Introduction } from "../../../src/replica/transport.js";
+import type { NodeInfo } from "../../../src/replica/transport.js";
 import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
 import type { PeerCallOptions } from "../../../src/rpc/peer/peer-calls.js";
 import { fromServiceError } from "../../../src/wire/call-errors.js";
@@ -13,7 +13,7 @@ import { startProxy } from "./peer/peer-net.js";
 const other = { id: "two", name: "two", rpcAddr: "127.0.0.1:8401", httpAddr: "127.0.0.1:5001" };
 
 /** Lets the other node answer at its address. It has no cluster yet. */
-function runOther({ world }: Loopback, member: Introduction = other): void {
+function runOther({ world }: Loopback, member: NodeInfo = other): void {
   world.nodes.set(member.rpcAddr, { clusterId: null, member });
 }
 
@@ -60,7 +60,7 @@ test("a joining node learns which members are standbys", async () => {
 test("a joining node announces its tags", async () => {
   const node = await startLoopback();
   const newer = { ...other, id: "three", rpcAddr: "127.0.0.1:8402" };
-  const join = async (member: Introduction): Promise<unknown> => {
+  const join = async (member: NodeInfo): Promise<unknown> => {
     runOther(node, member);
     await peerCalls().join(node.address, { clusterId: null, member, wasMember: false });
     return node.world.heard.get(member.id);

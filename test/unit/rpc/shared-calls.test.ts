@@ -17,7 +17,7 @@ import { credentialsWith } from "../../../src/wire/credentials.js";
 import { NodeConnection } from "../../../src/wire/node-connection.js";
 import { shopContent, shopToken } from "../../support/security/provider.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { Collected, startLoopback, testClusterId, until } from "./loopback.js";
 import type { LoopbackSettings } from "./loopback.js";
 
@@ -167,7 +167,7 @@ test("a wait outlives the stream's token, if the caller has a newer one", async 
 });
 
 test("no call starts after the stream's token has expired", async () => {
-  const [access, clock] = [new Access(accessContent), new HandClock()];
+  const [access, clock] = [new Access(accessContent), new ManualClock()];
   const signed = new SignedTokens({ clock, readKeys: vi.fn(), logger: console });
   const rules = access.nextRules(shopContent);
   signed.trust(rules.issuers);

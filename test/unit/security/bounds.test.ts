@@ -5,10 +5,10 @@ import { plainCaller as caller } from "../../../src/common/caller.js";
 import { readContent } from "../../../src/security/access-content.js";
 import { Access } from "../../../src/security/access.js";
 import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { Visit } from "../../../src/security/visit.js";
+import { AuthContext } from "../../../src/security/visit.js";
 import { refusedWith } from "../../support/refused.js";
 import { shop } from "../../support/security/provider.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 const entryOf = (name: string) => ({ name, right: "read", token: `a-token-for-tests-${name}` });
 
@@ -32,7 +32,7 @@ test.each([
 
 test("10 000 different tokens may wait for their check", async () => {
   const tokens = new SignedTokens({
-    clock: new HandClock(),
+    clock: new ManualClock(),
     readKeys: vi.fn(),
     logger: { warn: vi.fn() },
   });
@@ -54,7 +54,7 @@ test.each([false, true])(
   "a visit is told of its revocation unless it's over: %s",
   async (isOver) => {
     const access = new Access({ tokens: [node, app] });
-    const visit = new Visit({ access }, "http", () => "");
+    const visit = new AuthContext({ access }, "http", () => "");
     await visit.identify({ token: app.token, caller });
     visit.onRevoked = vi.fn();
     visit.watch({ rights: ["read"] });

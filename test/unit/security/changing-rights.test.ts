@@ -14,11 +14,11 @@ import {
 } from "../../../src/security/key-scope.js";
 import type { KeyScope } from "../../../src/security/key-scope.js";
 import { commonLogs, LogScope } from "../../../src/security/log-scope.js";
-import { Pass } from "../../../src/security/pass.js";
+import { Permissions } from "../../../src/security/pass.js";
 import type { SignedToken } from "../../../src/security/pass.js";
-import { Visit } from "../../../src/security/visit.js";
+import { AuthContext } from "../../../src/security/visit.js";
 import { shop } from "../../support/security/provider.js";
-import { HandClock, turns } from "../client/hand-clock.js";
+import { ManualClock, turns } from "../client/hand-clock.js";
 
 const token = "a-token-of-sixteen-letters";
 const node = { name: "node", right: "node", token: "the-token-of-the-nodes" };
@@ -26,8 +26,8 @@ const contentOf = (entry: object = {}) => ({
   tokens: [node, { name: "app", right: "read", token, ...entry }],
 });
 
-async function visitOf(access: Access, proof = {}): Promise<Visit> {
-  const visit = new Visit({ access }, "http", () => "");
+async function visitOf(access: Access, proof = {}): Promise<AuthContext> {
+  const visit = new AuthContext({ access }, "http", () => "");
   expect(visit.pass.find("read")).toBeUndefined();
   await visit.identify({ token, caller, ...proof });
   visit.onRevoked = vi.fn();
@@ -73,7 +73,7 @@ test.each(scopes)("the logs and keys %j combine as sets do", (some, allowed) => 
     const reader = { name: "", shown: "", right: "read" } as const;
     const keysWith = (logs: string[]) =>
       keysIn(
-        new Pass(
+        new Permissions(
           [
             { ...reader, keys: former },
             { ...reader, logs, keys: next },
@@ -82,7 +82,7 @@ test.each(scopes)("the logs and keys %j combine as sets do", (some, allowed) => 
         ).keys,
       );
     expect([keysWith(["x"]), keysWith(["y"])]).toEqual([either, allowed]);
-    const pass = new Pass([
+    const pass = new Permissions([
       { ...reader, right: "write", logs: some },
       { ...reader, logs: others },
     ]);
@@ -164,7 +164,7 @@ test("a visit takes one share of its owner, and gives it back once", async () =>
     visitOf(access),
     visitOf(access),
   ]);
-  const take = (visit: Visit) => visit.takeShare("streams", 20)?.code ?? "ok";
+  const take = (visit: AuthContext) => visit.takeShare("streams", 20)?.code ?? "ok";
   expect([first, first, second, third].map(take)).toEqual(["ok", "ok", "ok", "overloaded"]);
   for (const visit of [first, first, third]) visit.end();
   take(third);
@@ -294,9 +294,9 @@ test("without enforce, a bad JWT passes, and the trail has the first refusal", a
   const access = new Access({ ...contentOf({ logs: ["a"] }), enforce: false });
   access.replace(access.rules, { verify: async () => Promise.reject(refusal) });
   const info = vi.fn();
-  const audit = new Audit({ info }, new HandClock());
+  const audit = new Audit({ info }, new ManualClock());
   for (const shown of [token, "a.b.c"]) {
-    const visit = new Visit({ access, audit }, "http", () => "");
+    const visit = new AuthContext({ access, audit }, "http", () => "");
     await visit.identify({ token: shown, caller });
     for (const log of "abc") visit.scopeOf("read").check(log);
   }

@@ -8,10 +8,10 @@ import { Session } from "../../../src/kafka/session.js";
 import { Access } from "../../../src/security/access.js";
 import { hasRange, rangesFor } from "../../../src/security/key-scope.js";
 import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { Visit } from "../../../src/security/visit.js";
+import { AuthContext } from "../../../src/security/visit.js";
 import { shop, shopToken } from "../../support/security/provider.js";
 import { accessContent } from "../../support/security/tokens.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 const reader = { right: "read", issuer: "shop", claims: {} };
 const users = { ...reader, name: "users", logs: ["chats"], keys: ["{sub}/*"] };
@@ -19,15 +19,15 @@ const ann = { text: "ann/", isPrefix: true };
 
 function world(...entries: object[]) {
   const access = new Access(accessContent);
-  const tokens = new SignedTokens({ clock: new HandClock(), readKeys: vi.fn(), logger: console });
+  const tokens = new SignedTokens({ clock: new ManualClock(), readKeys: vi.fn(), logger: console });
   const load = (...next: object[]): void => {
     const rules = access.nextRules({ issuers: [shop], tokens: [...accessContent.tokens, ...next] });
     tokens.trust(rules.issuers);
     access.replace(rules, tokens);
   };
   load(...entries);
-  const visitOf = async (keyedLog?: string, claims = {}, proof = {}): Promise<Visit> => {
-    const visit = new Visit({ access }, "http", () => "");
+  const visitOf = async (keyedLog?: string, claims = {}, proof = {}): Promise<AuthContext> => {
+    const visit = new AuthContext({ access }, "http", () => "");
     const token = await shopToken({ sub: "ann", ...claims });
     await visit.identify({ token, caller: plainCaller, keyedLog, ...proof });
     visit.watch({ rights: ["read"] });

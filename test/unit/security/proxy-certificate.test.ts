@@ -9,7 +9,7 @@ import { SignedTokens } from "../../../src/security/signed-tokens.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import { shop, shopToken } from "../../support/security/provider.js";
 import { accessContent } from "../../support/security/tokens.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 test("a narrowed token gains nothing from the certificate", async () => {
   const { cert } = await (await TestAuthority.make()).client("proxy.example");
@@ -22,7 +22,7 @@ test("a narrowed token gains nothing from the certificate", async () => {
   const access = new Access(accessContent, { requiresTls: true });
   const rules = access.nextRules({ issuers: [shop], tokens });
   const signed = new SignedTokens({
-    clock: new HandClock(),
+    clock: new ManualClock(),
     readKeys: async () => "",
     logger: silentLogger,
   });

@@ -9,12 +9,12 @@ import { ProglogError } from "../../../src/common/errors.js";
 import { Session } from "../../../src/kafka/session.js";
 import { Access, rights } from "../../../src/security/access.js";
 import { Audit } from "../../../src/security/audit.js";
-import { fits } from "../../../src/security/log-scope.js";
+import { matchesLog } from "../../../src/security/log-scope.js";
 import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { Visit } from "../../../src/security/visit.js";
+import { AuthContext } from "../../../src/security/visit.js";
 import { newKey, shop, shopToken } from "../../support/security/provider.js";
 import { accessContent } from "../../support/security/tokens.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 const company = {
   name: "company",
@@ -25,14 +25,14 @@ const company = {
 const pages = { name: "pages", right: "write", issuer: "shop", claims: {} };
 const staff = { name: "staff", right: "read", issuer: "company", claims: {} };
 const [first, second] = [await newKey("first"), await newKey("second")];
-const now = new HandClock().wallNow() / 1000;
+const now = new ManualClock().wallNow() / 1000;
 
 function contentOf(entries: readonly object[], issuers: readonly object[] = [shop, company]) {
   return { issuers, tokens: [...accessContent.tokens, ...entries] };
 }
 
 function world(entries: readonly object[] = [pages, staff], keys: readonly object[] = [first.jwk]) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const readKeys = vi.fn(async () => JSON.stringify({ keys }));
   const warn = vi.fn();
   const tokens = new SignedTokens({ clock, readKeys, logger: { warn } });
@@ -45,8 +45,8 @@ function world(entries: readonly object[] = [pages, staff], keys: readonly objec
   load(entries);
   const passOf = async (token: string | Promise<string>) =>
     access.passOf({ token: await token, caller });
-  const visitOf = async (token: Promise<string>, takesRequests = false): Promise<Visit> => {
-    const visit = new Visit({ access }, "http", () => "");
+  const visitOf = async (token: Promise<string>, takesRequests = false): Promise<AuthContext> => {
+    const visit = new AuthContext({ access }, "http", () => "");
     await visit.identify({ token: await token, caller });
     visit.watch({ rights: ["write"], takesRequests });
     return visit;
@@ -269,7 +269,7 @@ test("a narrowed token may do exactly what both its entry and its claim allow", 
         for (const log of ["a", "a~1", "ab", "abc", "b", "c"]) {
           const allows = (one: typeof entry): boolean =>
             rights.indexOf(one.right) >= rank &&
-            one.logs?.some((name) => fits(log, name)) !== false;
+            one.logs?.some((name) => matchesLog(log, name)) !== false;
           expect(found.find(needed)?.has(log) ?? false).toBe(allows(entry) && allows(proglog));
         }
       }
@@ -418,8 +418,8 @@ test("a visit is revoked once, 30 s after its token's end, and leaves nothing be
 });
 
 test("the trail has ten refusals a second and a count of the rest, but every change", async () => {
-  const [clock, info] = [new HandClock(), vi.fn()];
-  const visit = new Visit({ audit: new Audit({ info }, clock) }, "http", () => "");
+  const [clock, info] = [new ManualClock(), vi.fn()];
+  const visit = new AuthContext({ audit: new Audit({ info }, clock) }, "http", () => "");
   const refuse = (): void => visit.noteFailure(new ProglogError("unauthenticated", "No."));
   for (let count = 0; count < 25; count += 1) refuse();
   const lost = async () => Promise.reject(new ProglogError("outcome-unknown", "Lost."));
@@ -435,8 +435,8 @@ test("the trail has ten refusals a second and a count of the rest, but every cha
 
 test("a deed that loses its right has one line, even in a flood of refusals", async () => {
   const [{ access, load }, info] = [world(), vi.fn()];
-  const visit = new Visit(
-    { access, audit: new Audit({ info }, new HandClock()) },
+  const visit = new AuthContext(
+    { access, audit: new Audit({ info }, new ManualClock()) },
     "http",
     () => "",
   );
@@ -452,8 +452,8 @@ test("a deed that loses its right has one line, even in a flood of refusals", as
 });
 
 test("a line of a series comes once a minute", async () => {
-  const [clock, info] = [new HandClock(), vi.fn()];
-  const visit = new Visit({ audit: new Audit({ info }, clock) }, "http", () => "");
+  const [clock, info] = [new ManualClock(), vi.fn()];
+  const visit = new AuthContext({ audit: new Audit({ info }, clock) }, "http", () => "");
   for (let half = 0; half < 4; half += 1) {
     visit.note({ operation: "read" }, "ok", "series");
     await clock.advance(30_000);

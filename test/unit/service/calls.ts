@@ -6,7 +6,7 @@ import { everyLog } from "../../../src/security/log-scope.js";
 import { nodeCall } from "../../../src/service/handlers.js";
 import type { NodeServices } from "../../../src/service/handlers.js";
 import { leaderHint } from "../../../src/service/leader.js";
-import type { PeerCalls, PeerTerms } from "../../../src/service/peer-calls.js";
+import type { PeerCalls, PeerRequestOptions } from "../../../src/service/peer-calls.js";
 import { Tickets } from "../../../src/service/tickets.js";
 
 /** The context of a caller who may use all logs. */
@@ -14,7 +14,7 @@ export const anybody = { scope: everyLog };
 
 /** What other nodes answer to the operations that a test expects. */
 export type Answers = {
-  [N in Name]?: (request: In<N>, rpcAddr: string, terms?: PeerTerms) => Promise<Out<N>>;
+  [N in Name]?: (request: In<N>, rpcAddr: string, terms?: PeerRequestOptions) => Promise<Out<N>>;
 };
 
 /** Calls to other nodes. An operation without an answer fails with `unavailable`. */

@@ -9,7 +9,7 @@ import { ProglogError } from "../../../src/common/errors.js";
 import type { ConfigurationChange, Member, Refusal } from "../../../src/raft/index.js";
 import { refusalError } from "../../../src/replica/refusals.js";
 import type { Replica } from "../../../src/replica/replica.js";
-import type { Introduction, Transport } from "../../../src/replica/transport.js";
+import type { NodeInfo, Transport } from "../../../src/replica/transport.js";
 import type {
   ClusterStatus,
   FormAnswer,
@@ -20,7 +20,7 @@ import { CatchUp } from "../../../src/service/cluster/catch-up.js";
 import { Cluster } from "../../../src/service/cluster/cluster.js";
 import type { ClusterParts } from "../../../src/service/cluster/cluster.js";
 import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import { VoteNotes } from "../../../src/service/cluster/vote-notes.js";
+import { VoteRefusals } from "../../../src/service/cluster/vote-notes.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { manualClock, settled } from "../storage/simulated.js";
 import { answering } from "./calls.js";
@@ -57,7 +57,7 @@ export function clusterOn(
       confirm: async () => replica.confirm(),
     }),
     explaining: {
-      votes: new VoteNotes(clock),
+      votes: new VoteRefusals(clock),
       votersMax: 5,
       timeouts: { electionTimeoutMs: 600, requestTimeoutMs: 10_000 },
       damagedCount: () => 0,
@@ -97,7 +97,7 @@ export class ClusterWorld {
   /** The members that lack entries which they had confirmed. */
   readonly forgetful = new Set<string>();
   /** The members as they last introduced themselves, by id. */
-  readonly heard = new Map<string, Introduction>();
+  readonly heard = new Map<string, NodeInfo>();
   /** When each node was last in contact. */
   readonly contacts = new Map<string, number>();
   /** The nodes that answer, by address. */

@@ -3,8 +3,8 @@ import { expect, test, vi } from "vitest";
 
 import type { StateRequest } from "../../../src/common/api/comparison.js";
 import { silentLogger } from "../../../src/observability/logger.js";
-import { Comparing } from "../../../src/service/comparing/comparing.js";
-import type { ComparingParts } from "../../../src/service/comparing/comparing.js";
+import { ConsistencyCheck } from "../../../src/service/comparing/comparing.js";
+import type { ConsistencyCheckParts } from "../../../src/service/comparing/comparing.js";
 import { loadOutvoted } from "../../../src/service/comparing/outvoted-file.js";
 import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import { replaceFile } from "../../../src/storage/disk/disk.js";
@@ -48,7 +48,7 @@ function start(answers: Record<string, object | undefined>, heardFormat = format
     signal: new AbortController().signal,
     intervalMs: 1000,
   };
-  const comparing = new Comparing(parts as unknown as ComparingParts);
+  const comparing = new ConsistencyCheck(parts as unknown as ConsistencyCheckParts);
   comparing.start();
   const check = async (): Promise<void> => {
     clock.advance(1500);

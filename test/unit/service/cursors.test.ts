@@ -83,7 +83,7 @@ function recordsOf(...texts: string[]): { readonly records: Buffer } {
   return { records: encodeRecords(texts.map((text) => ({ value: Buffer.from(text) }))) };
 }
 
-type Place = Pick<CursorRequest, "log" | "name">;
+type CursorRef = Pick<CursorRequest, "log" | "name">;
 
 const billing = { log: "default", name: "billing" } as const;
 
@@ -444,9 +444,9 @@ test("waiting claims fail when their node loses leadership", async () => {
 test.each([
   [
     "the cursor",
-    async ({ cursors }: Node, place: Place) => cursors.change({ ...place, type: "delete" }),
+    async ({ cursors }: Node, place: CursorRef) => cursors.change({ ...place, type: "delete" }),
   ],
-  ["its log", async ({ logs }: Node, { log }: Place) => logs.delete(log)],
+  ["its log", async ({ logs }: Node, { log }: CursorRef) => logs.delete(log)],
 ])("claims that wait for a cursor end as soon as %s is deleted", async (_, remove) => {
   const [node] = await cluster(1);
   if (node === undefined) throw new Error("there is a node");

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { finish } from "../../../src/common/work-budget.js";
 import { digestOf } from "../../../src/machine/state-digest.js";
 import { differing, isMajority } from "../../../src/service/comparing/difference.js";
-import type { Answered } from "../../../src/service/comparing/survey.js";
+import type { MemberAnswer } from "../../../src/service/comparing/survey.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 
 const membersOf = (ids: string) =>
@@ -18,7 +18,7 @@ test.each([
   { side: "axy", outvoted: "", learners: "xy", is: false },
   { side: "abx", outvoted: "", learners: "xy", is: true },
 ])("a majority has most serving voters and members: %j", ({ side, outvoted, learners, is }) => {
-  const answers = [...side].map((id) => ({ id, isOutvoted: id === outvoted }) as Answered);
+  const answers = [...side].map((id) => ({ id, isOutvoted: id === outvoted }) as MemberAnswer);
   expect(isMajority(answers, { voters: membersOf("abc"), learners: membersOf(learners) })).toBe(is);
 });
 

@@ -8,7 +8,7 @@ import { GatewayMembers } from "../../../src/gateway/members.js";
 import type { RaftStatus, VoteRequest, VoteResponse } from "../../../src/raft/index.js";
 import type { Transport } from "../../../src/replica/transport.js";
 import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import { VoteNotes } from "../../../src/service/cluster/vote-notes.js";
+import { VoteRefusals } from "../../../src/service/cluster/vote-notes.js";
 import { explainAddresses } from "../../../src/service/explain/addresses.js";
 import { combineExplanations } from "../../../src/service/explain/gather.js";
 import { findingTable } from "../../../src/service/explain/types.js";
@@ -214,7 +214,7 @@ describe("refused votes", () => {
 
   function reasonWith(status: object, lastTerm: number): string | undefined {
     let deliver: Parameters<Transport["onMessage"]>[0] = () => undefined;
-    const notes = new VoteNotes(systemClock);
+    const notes = new VoteRefusals(systemClock);
     notes.attach(() => ({ status: status as never, lastTerm }));
     const transport = notes.over({
       ...({ send: () => true } as unknown as Transport),
@@ -248,7 +248,7 @@ describe("refused votes", () => {
 
   test("are counted for a minute and listed latest first, and the node still gets every answer", () => {
     const clock = manualClock();
-    const notes = new VoteNotes(clock);
+    const notes = new VoteRefusals(clock);
     const answers = ["b", "c", "b", "d"].map((from) => ({
       ...refusal,
       from,
@@ -271,7 +271,7 @@ describe("refused votes", () => {
   });
 
   test("are kept up to a limit, beyond which the oldest are dropped", () => {
-    const notes = new VoteNotes(systemClock);
+    const notes = new VoteRefusals(systemClock);
     const transport = notes.over({ send: () => true, onMessage: deliverMany } as never);
     function deliverMany(receive: (message: VoteResponse) => void): void {
       for (let at = 0; at < 100; at += 1) receive({ ...refusal, from: `v${at}`, to: "a" });

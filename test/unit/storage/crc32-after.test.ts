@@ -3,11 +3,11 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { crc32After } from "../../../src/storage/crc32-after.js";
+import { crc32Combine } from "../../../src/storage/crc32-after.js";
 
 test.each([0, 1, 4095, 4096, 65_537, 2 ** 24 - 1])("continues over %i bytes", (length) => {
   const bytes = Buffer.alloc(length, "proglog");
   for (const before of [0, 1, 0x8000_0000, 0xffff_ffff, crc32("before")]) {
-    expect(crc32After(before, bytes, crc32(bytes))).toBe(crc32(bytes, before));
+    expect(crc32Combine(before, bytes, crc32(bytes))).toBe(crc32(bytes, before));
   }
 });

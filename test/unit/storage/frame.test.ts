@@ -20,7 +20,7 @@ import {
   readHeader,
   sealFrame,
   sealHeader,
-  stampPlace,
+  stampLocation,
   stampSlot,
 } from "../../../src/storage/frame.js";
 import type { FrameHeader } from "../../../src/storage/frame.js";
@@ -152,7 +152,7 @@ describe("a frame", () => {
     const body = Buffer.from("never read again");
     const frame = build({}, Buffer.from("condition"), body);
     stampSlot(frame, 77, 8);
-    stampPlace(frame, 5, 4096);
+    stampLocation(frame, 5, 4096);
     expect(isWhole(frame)).toBe(true);
     expect(readHeader(frame, 0)).toMatchObject({
       key: 77,

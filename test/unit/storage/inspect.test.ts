@@ -16,7 +16,7 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { LevelCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
 import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.js";
 import { storeName } from "../../../src/storage/commit-log/segment.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
@@ -66,7 +66,7 @@ async function stoppedNode(): Promise<CommitLogState> {
     logs: [{ row, state: logs.stateOf(3) }],
   };
   await logs.close();
-  const store = await LevelCheckpointStore.open(join(directory, "checkpoint"));
+  const store = await LevelDbCheckpointStore.open(join(directory, "checkpoint"));
   await store.save({
     ...emptyCheckpoint,
     ...state,
@@ -107,7 +107,7 @@ async function raftFiles(): Promise<string[]> {
 
 /** Saves the checkpoint again, with some fields changed. */
 async function changeCheckpoint(change: (old: Checkpoint) => Partial<Checkpoint>): Promise<void> {
-  const store = await LevelCheckpointStore.open(join(directory, "checkpoint"));
+  const store = await LevelDbCheckpointStore.open(join(directory, "checkpoint"));
   const old = (await store.load()) ?? emptyCheckpoint;
   await store.save({ ...old, ...change(old) });
   await store.close();

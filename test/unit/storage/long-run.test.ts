@@ -15,7 +15,7 @@ import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.
 import { segmentPath } from "../../../src/storage/commit-log/segment.js";
 import { TailCache, TailLimit } from "../../../src/storage/commit-log/tail-cache.js";
 import { syncFile } from "../../../src/storage/disk/disk.js";
-import { EntryPlaces } from "../../../src/storage/raft-log/entry-places.js";
+import { EntryLocations } from "../../../src/storage/raft-log/entry-places.js";
 import { settledSegments } from "./settled-segments.js";
 import { manualClock, quickDisk, settled } from "./simulated.js";
 
@@ -24,7 +24,7 @@ const lives: readonly (readonly [string, () => (nth: number) => void])[] = [
   [
     "the places of dropped entries",
     () => {
-      const places = new EntryPlaces();
+      const places = new EntryLocations();
       const place = { sequence: 1, position: 0, bytes: 64, term: 1 };
       return (nth) => {
         places.set(nth, place);
@@ -66,7 +66,7 @@ test.each(lives)("%s take no memory", (_, start) => {
 test("the places of a million kept entries stay outside the heap", () => {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
-  const places = new EntryPlaces();
+  const places = new EntryLocations();
   collect();
   const beforeBytes = process.memoryUsage().heapUsed;
   for (let nth = 1; nth <= 1_000_000; nth += 1) {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { randomInteger } from "../../../src/common/random.js";
 import { readWholeFile, replaceFile, writeAll } from "../../../src/storage/disk/disk.js";
 import type { Disk } from "../../../src/storage/disk/disk.js";
-import { TrialDisk, TrialLimitError } from "../../../src/storage/disk/trial-disk.js";
+import { OverlayDisk, OverlayLimitError } from "../../../src/storage/disk/trial-disk.js";
 import { quickDisk, randomFrom } from "./simulated.js";
 
 async function filesOf(disk: Disk): Promise<Record<string, string>> {
@@ -39,7 +39,7 @@ test("a trial ends with the files that the real disk would have, and leaves that
     await replaceFile(real, path, Buffer.from(`bytes of ${path}`));
   }
   const before = await filesOf(real);
-  const trial = new TrialDisk(real);
+  const trial = new OverlayDisk(real);
   await change(trial);
   const tried = await filesOf(trial);
   expect(await filesOf(real)).toEqual(before);
@@ -48,11 +48,11 @@ test("a trial ends with the files that the real disk would have, and leaves that
 });
 
 test("a trial takes writes beyond its limit, but can't read them", async () => {
-  const file = await new TrialDisk(quickDisk(), 4).create("file");
+  const file = await new OverlayDisk(quickDisk(), 4).create("file");
   await writeAll(file, 0, Buffer.from("kept"));
   await writeAll(file, 4, Buffer.from("lost"));
   expect([await file.size(), (await file.read(0, 4)).toString()]).toEqual([8, "kept"]);
-  await expect(file.read(0, 5)).rejects.toThrow(TrialLimitError);
+  await expect(file.read(0, 5)).rejects.toThrow(OverlayLimitError);
 });
 
 test.each([1, 2, 3])(
@@ -61,7 +61,7 @@ test.each([1, 2, 3])(
     const [real, random] = [quickDisk(), randomFrom(seed)];
     const pick = (): number => randomInteger(random, 30);
     await replaceFile(real, "file", Buffer.alloc(40, "abc"));
-    const files = [await new TrialDisk(real.fork("kill")).open("file"), await real.open("file")];
+    const files = [await new OverlayDisk(real.fork("kill")).open("file"), await real.open("file")];
     for (let step = 1; step < 40; step += 1) {
       const [at, bytes, from] = [pick(), Buffer.from([step, step + 1, step + 2]), pick()];
       const seen = [];

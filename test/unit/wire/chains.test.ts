@@ -19,8 +19,8 @@ import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { savedIn } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { authorityLink, dayMs, leafLink } from "../../support/security/chains.js";
-import type { Link, LinkTerms } from "../../support/security/chains.js";
-import { HandClock } from "../client/hand-clock.js";
+import type { Link, LinkOptions } from "../../support/security/chains.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { dialTls, say, startPort } from "./echo-port.js";
 
 const root = await authorityLink("root", { toDay: 3000 });
@@ -35,16 +35,16 @@ function nodeFiles(parts: TlsParts, clock = systemClock): TlsFiles {
   return new TlsFiles(parts, clock, { isNode: true });
 }
 
-async function direct(terms: LinkTerms = {}): Promise<TlsParts> {
+async function direct(terms: LinkOptions = {}): Promise<TlsParts> {
   return partsOf([root], await leafLink(nodeDnsName, { by: root, ...terms }));
 }
 
-async function belowIntermediate(terms: LinkTerms, isTrusted = false): Promise<TlsParts> {
+async function belowIntermediate(terms: LinkOptions, isTrusted = false): Promise<TlsParts> {
   const middle = await authorityLink("middle", { by: root, ...terms });
   return partsOf([isTrusted ? middle : root], await leafLink(nodeDnsName, { by: middle }), middle);
 }
 
-const onlyFor = (usage: ExtendedKeyUsage): LinkTerms => ({
+const onlyFor = (usage: ExtendedKeyUsage): LinkOptions => ({
   extensions: [new ExtendedKeyUsageExtension([usage])],
 });
 const onlyEncrypts = new KeyUsagesExtension(KeyUsageFlags.dataEncipherment);
@@ -84,7 +84,7 @@ describe.each<[string, () => Promise<TlsParts>, RegExp]>([
   test("doesn't replace one that works", async () => {
     const directory = mkdtempSync(join(tmpdir(), "proglog-chain-"));
     onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const good = await direct();
     const files = nodeFiles(savedIn(directory, good), clock);
     const { number } = await startPort(files);

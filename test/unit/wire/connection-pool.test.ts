@@ -5,7 +5,7 @@ import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
 import { ConnectionPool } from "../../../src/wire/connection-pool.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 
 /** What a server of Node.js 20 allows. */
 const resetsAllowed = 1000;
@@ -52,7 +52,7 @@ class FakeCall extends EventEmitter {
   }
 }
 
-function spread(clock = new HandClock()): {
+function spread(clock = new ManualClock()): {
   readonly calls: ConnectionPool<FakeConnection>;
   readonly made: FakeConnection[];
   readonly start: () => FakeCall;
@@ -67,7 +67,7 @@ function spread(clock = new HandClock()): {
 }
 
 test("a connection on which the caller was refused is replaced after a second", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const { made, start } = spread(clock);
   const running = start();
   for (let nth = 0; nth < 3; nth += 1) start().end(status.UNAUTHENTICATED);

@@ -13,7 +13,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { Clock } from "../../../src/common/clock.js";
 import { systemClock } from "../../../src/common/system.js";
 import { Consistency, LogService } from "../../../src/gen/log/v1/log.js";
-import { credentialsWith, HeldCredentials } from "../../../src/wire/credentials.js";
+import { credentialsWith, ManagedCredentials } from "../../../src/wire/credentials.js";
 import { NodeConnection } from "../../../src/wire/node-connection.js";
 import type { ConnectionParts } from "../../../src/wire/node-connection.js";
 import { manualClock, settled } from "../storage/simulated.js";
@@ -38,7 +38,7 @@ async function startPort(onSocket: (socket: Socket) => void): Promise<number> {
 }
 
 test("a socket that is opened after its channel was dropped is destroyed at once", async () => {
-  const held = new HeldCredentials(credentialsWith({}));
+  const held = new ManagedCredentials(credentialsWith({}));
   await held.release();
   const socket = new Socket();
   held.hold(socket);

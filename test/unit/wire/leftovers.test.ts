@@ -9,7 +9,7 @@ import { beforeAll, expect, test } from "vitest";
 
 import { plainCaller } from "../../../src/common/caller.js";
 import { systemClock } from "../../../src/common/system.js";
-import { credentialsWith, HeldCredentials } from "../../../src/wire/credentials.js";
+import { credentialsWith, ManagedCredentials } from "../../../src/wire/credentials.js";
 import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import { dial, dialTls, say, startPort } from "./echo-port.js";
@@ -37,7 +37,7 @@ test("the time limit for connecting again in plain text doesn't end the connecti
 
 test("a channel that is dropped doesn't wait for sockets that have closed before", async () => {
   const { number } = await startPort(undefined);
-  const held = new HeldCredentials(ChannelCredentials.createInsecure());
+  const held = new ManagedCredentials(ChannelCredentials.createInsecure());
   const socket = await dial(number);
   held.hold(socket);
   const closed = once(socket, "close");

@@ -9,11 +9,11 @@ import { produceErrorFrom } from "../../../src/rpc/server/grpc-errors.js";
 import { CallStream, streamIdleMs } from "../../../src/wire/call-stream.js";
 import { decodeCalls, encodeAnswer, noBytes } from "../../../src/wire/calls-codec.js";
 import { SharedCalls } from "../../../src/wire/shared-calls.js";
-import { HandClock, turns } from "../client/hand-clock.js";
+import { ManualClock, turns } from "../client/hand-clock.js";
 
 /** Makes calls until the caller opens a stream, which the node hasn't accepted yet. */
 async function start() {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const call = Object.assign(new EventEmitter(), {
     readableEnded: true,
     write: vi.fn<(wire: Buffer) => void>(),

@@ -11,7 +11,7 @@ import { systemClock } from "../../../src/common/system.js";
 import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { chained, savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { dialTls, say, startPort } from "./echo-port.js";
 
 let authority: TestAuthority;
@@ -213,7 +213,7 @@ describe("files that can't be used are refused with the reason:", () => {
 });
 
 describe("replaced files", () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const caller = async (files: TlsFiles): Promise<string> => {
     const visitor = new TlsFiles({ ...node, ca: authority.ca + other.ca }, systemClock);
     const { number } = await startPort(visitor);

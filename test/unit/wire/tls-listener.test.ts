@@ -14,7 +14,7 @@ import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
-import { HandClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/hand-clock.js";
 import { dial, dialTls, ended, say, startPort } from "./echo-port.js";
 
 let authority: TestAuthority;
@@ -96,7 +96,7 @@ test("a caller with a wrong certificate is passed on with the reason", async () 
 });
 
 test("a connection with a refused certificate ends after ten seconds, and others go on", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const { number } = await startPort(server, clock);
   const expired = await authority.client("late.example", { isExpired: true });
   const refused = await dialTls(number, new TlsFiles(expired, systemClock));
@@ -112,7 +112,7 @@ test("a connection with a refused certificate ends after ten seconds, and others
 test("new connections use the replaced files, and open ones go on", async () => {
   const directory = mkdtempSync(join(tmpdir(), "proglog-port-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const other = await TestAuthority.make();
   const files = new TlsFiles(savedIn(directory, node), clock, { isNode: true });
   const { number } = await startPort(files);
@@ -153,7 +153,7 @@ test("a greeting may arrive byte by byte", async () => {
 });
 
 test("a connection that stays silent, or stops in the handshake, ends after ten seconds", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const { number } = await startPort(server, clock);
   const talking = [await dial(number), await dialTls(number, client)] as const;
   for (const socket of talking) await say(socket, "a");

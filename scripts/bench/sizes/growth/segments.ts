@@ -14,7 +14,7 @@ import { present } from "../../../../src/common/assert.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
 import type { Client } from "../../../../src/index.js";
-import { LevelCheckpointStore } from "../../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/level-checkpoint.js";
 import { CommitLog, commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
 import type { DiskFile } from "../../../../src/storage/disk/disk.js";
 import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
@@ -87,7 +87,7 @@ class HastyDisk extends NodeDisk {
 
 /** Adds segments to the default log of a stopped node. */
 async function addSegments({ dataDir }: NodeProcess, count: number): Promise<void> {
-  const store = await LevelCheckpointStore.open(join(dataDir, "checkpoint"));
+  const store = await LevelDbCheckpointStore.open(join(dataDir, "checkpoint"));
   const saved = present(await store.load(), "a node takes a checkpoint when it stops");
   const options = { ...commitLogDefaults, tailCacheBytes: 0, writeBytesMin: 0 };
   const failing = new Failing();

@@ -21,7 +21,7 @@ import {
 import type { MakeDirectoryOptions } from "node:fs";
 import { join, resolve } from "node:path";
 
-import { handOver, heirOf, missingPaths } from "../../../agent/owners.js";
+import { intendedOwnerOf, missingPaths, transferOwnership } from "../../../agent/owners.js";
 import type { Random } from "../../../common/random.js";
 import type { TlsSources } from "../../../wire/tls/tls-files.js";
 import { shortHost } from "./certificate-names.js";
@@ -60,7 +60,7 @@ export interface Issued {
 }
 
 /** The directory of the files, with the time and the random source for new certificates. */
-export interface CertificatePlace {
+export interface CertificateDirectory {
   /** An existing directory. */
   readonly directory: string;
   readonly nowMs: number;
@@ -87,7 +87,7 @@ export function pathsIn(directory: string, file: string): CertificatePaths {
 
 /** Makes the directory, unless it exists. @throws Error that names it and the remedy. */
 export function makeDirectory(directory: string, options?: MakeDirectoryOptions): void {
-  const [heir, created] = [heirOf(directory), missingPaths(resolve(directory))];
+  const [heir, created] = [intendedOwnerOf(directory), missingPaths(resolve(directory))];
   try {
     mkdirSync(directory, options);
   } catch (error) {
@@ -95,7 +95,7 @@ export function makeDirectory(directory: string, options?: MakeDirectoryOptions)
     const isThere = options?.recursive !== true && isFault(error, "EEXIST");
     if (!isThere) throw unusable("make", directory, error);
   }
-  for (const path of created) handOver(path, heir);
+  for (const path of created) transferOwnership(path, heir);
 }
 
 /**
@@ -104,7 +104,10 @@ export function makeDirectory(directory: string, options?: MakeDirectoryOptions)
  *
  * @throws Error that names the file and the remedy.
  */
-export async function issue(place: CertificatePlace, request: CertificateRequest): Promise<Issued> {
+export async function issue(
+  place: CertificateDirectory,
+  request: CertificateRequest,
+): Promise<Issued> {
   const { authorityKey, newAuthority } = await openAuthority(place);
   const paths = pathsIn(place.directory, request.file);
   const former = readCertificate(paths.cert);
@@ -113,7 +116,7 @@ export async function issue(place: CertificatePlace, request: CertificateRequest
     throw new Error(`${paths.cert} is a certificate for something else. ${remedy}.`);
   }
   const found = readKey(paths.key);
-  const publicKey = createPublicKey(found ?? writeKey(paths.key, heirOf(paths.cert)));
+  const publicKey = createPublicKey(found ?? writeKey(paths.key, intendedOwnerOf(paths.cert)));
   const names = [...new Set([...namesIn(former), ...request.names])];
   const pem = await makeSigned({ ...request, names, authorityKey, publicKey, nowMs: place.nowMs });
   const certificate = replaceCertificate(paths.cert, pem, place);
@@ -127,7 +130,7 @@ export async function issue(place: CertificatePlace, request: CertificateRequest
  * @throws Error that names the file and the remedy.
  */
 export async function issueIfDue(
-  place: CertificatePlace,
+  place: CertificateDirectory,
   request: CertificateRequest,
   leftMsMin: number,
 ): Promise<void> {
@@ -155,7 +158,7 @@ function namesIn(certificate: X509Certificate | undefined): string[] {
  * missing or expires soon, makes a new certificate for that key.
  */
 async function openAuthority(
-  place: CertificatePlace,
+  place: CertificateDirectory,
 ): Promise<{ readonly authorityKey: KeyObject; readonly newAuthority: Written | undefined }> {
   const paths = pathsIn(place.directory, "ca");
   const former = readCertificate(paths.cert);
@@ -164,7 +167,7 @@ async function openAuthority(
     const remedy = "Run the command where the CA was created, or choose another directory";
     throw new Error(`There is no ${paths.key}, which signs new certificates. ${remedy}.`);
   }
-  const heir = place.isSelfRenewing === true ? heirOf(paths.cert) : undefined;
+  const heir = place.isSelfRenewing === true ? intendedOwnerOf(paths.cert) : undefined;
   const authorityKey = found ?? writeKey(paths.key, heir);
   const isOwn = former === undefined || former.subject === `CN=${authorityName(authorityKey)}`;
   if (!isOwn || !isAuthorityKey(authorityKey)) {
@@ -215,12 +218,12 @@ function readKey(path: string): KeyObject | undefined {
   }
 }
 
-function writeKey(path: string, heir: ReturnType<typeof heirOf>): KeyObject {
+function writeKey(path: string, heir: ReturnType<typeof intendedOwnerOf>): KeyObject {
   const key = makeKey();
   const pem = key.export({ type: "pkcs8", format: "pem" });
   try {
     writeFileSync(path, pem, { mode: keyMode, flag: "wx", flush: true });
-    handOver(path, heir);
+    transferOwnership(path, heir);
   } catch (error) {
     // Another run of the command may have written the file in the meantime. That file must stay.
     if (!isFault(error, "EEXIST")) rmSync(path, { force: true });
@@ -232,14 +235,14 @@ function writeKey(path: string, heir: ReturnType<typeof heirOf>): KeyObject {
 function replaceCertificate(
   path: string,
   pem: string,
-  { random }: CertificatePlace,
+  { random }: CertificateDirectory,
 ): X509Certificate {
   const draft = `${path}.${random.uuid().slice(0, 8)}`;
   try {
     writeFileSync(draft, pem, { mode: certificateMode, flag: "wx", flush: true });
     // A stricter umask must not hide the renewed certificate from those who read the old one.
     if (existsSync(path)) chmodSync(draft, statSync(path).mode & 0o777);
-    handOver(draft, heirOf(path));
+    transferOwnership(draft, intendedOwnerOf(path));
     renameSync(draft, path);
     return new X509Certificate(pem);
   } catch (error) {

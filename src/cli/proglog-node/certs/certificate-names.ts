@@ -8,7 +8,7 @@ import { isIPv4, isIPv6 } from "node:net";
 
 import { UsageError } from "../../../common/usage-error.js";
 import { nodeDnsName } from "../../../common/caller.js";
-import { shownValue } from "../../../common/shown-value.js";
+import { formatValue } from "../../../common/shown-value.js";
 
 /** A certificate to make. */
 export interface CertificateRequest {
@@ -46,7 +46,7 @@ export function clientRequest(given: readonly string[]): CertificateRequest {
   if (name === undefined || more.length > 0) throw new UsageError("certs client needs one name.");
   if (!isDnsName(name) || name.length > commonNameLengthMax) {
     const allowed = `up to ${String(commonNameLengthMax)} letters, digits, hyphens and dots`;
-    throw new UsageError(`A client can't be called ${shownValue(name)}. Use ${allowed}.`);
+    throw new UsageError(`A client can't be called ${formatValue(name)}. Use ${allowed}.`);
   }
   if (name.toLowerCase() === nodeDnsName) {
     throw new UsageError(`Only nodes can have the name ${nodeDnsName}. Choose another name.`);
@@ -64,7 +64,7 @@ function hostOf(given: string): string {
   if (isIPv6(given) && !given.includes("%")) return shortHost(given);
   if (isIPv4(given) || isDnsName(given.replace(/^\*\./, ""))) return given;
   const remedy = "Write a host name or an IP address, without a port or brackets";
-  throw new UsageError(`A node's host can't be ${shownValue(given)}. ${remedy}.`);
+  throw new UsageError(`A node's host can't be ${formatValue(given)}. ${remedy}.`);
 }
 
 function isDnsName(name: string): boolean {

@@ -12,7 +12,7 @@ import { systemRandom } from "../../../common/system.js";
 import { tableLines } from "../../proglog/table.js";
 import { quoted } from "../../shell-words.js";
 import { exitCodes } from "../../surroundings.js";
-import type { Surroundings } from "../../surroundings.js";
+import type { ProcessContext } from "../../surroundings.js";
 import { readFlags } from "../node-flags.js";
 import type { SplitArguments } from "../node-flags.js";
 import type { CertificatePaths, Issued, Written } from "./certificate-files.js";
@@ -36,7 +36,7 @@ export interface CertsOptions {
 /** Reads the arguments of the command. @throws UsageError */
 export function certsOptions(
   split: SplitArguments,
-  { hostname }: Pick<Surroundings, "hostname">,
+  { hostname }: Pick<ProcessContext, "hostname">,
 ): CertsOptions {
   const given = readFlags(certsTable, split);
   const { dir: directory } = withDefaults(certsTable, given, { hostname });
@@ -54,7 +54,7 @@ export function certsOptions(
 /** Makes the certificate, and prints what to do with it. */
 export async function runCerts(
   { directory, request }: CertsOptions,
-  { clock, print }: Surroundings,
+  { clock, print }: ProcessContext,
 ): Promise<number> {
   const { issue, makeDirectory } = await import("./certificate-files.js");
   // Missing parent directories aren't created. Otherwise, a typo in the path would lead to a
@@ -97,7 +97,7 @@ export function tlsFlags({ ca, cert, key }: CertificatePaths): string[] {
 }
 
 /** The start of a curl command that identifies its user with a certificate. */
-export function curlWords({ ca, cert, key }: CertificatePaths): string[] {
+export function curlArguments({ ca, cert, key }: CertificatePaths): string[] {
   return ["curl", "--cacert", ca, "--cert", cert, "--key", key];
 }
 
@@ -122,6 +122,6 @@ function clientLines(signed: Written): string[] {
     "Use it in a program, with the command and with curl:",
     `  new Client({ servers: ["HOST:8400"], ${fields.join(", ")} })`,
     `  ${proglog.map(quoted).join(" ")}`,
-    `  ${[...curlWords(signed), "https://HOST:5000/cluster"].map(quoted).join(" ")}`,
+    `  ${[...curlArguments(signed), "https://HOST:5000/cluster"].map(quoted).join(" ")}`,
   ];
 }

@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
 import { systemRandom } from "../../../common/system.js";
-import type { Surroundings } from "../../surroundings.js";
+import type { ProcessContext } from "../../surroundings.js";
 import { messageOf } from "../../usage.js";
 import type { CertificatePaths } from "./certificate-files.js";
 import { clientRequest, nodeRequest } from "./certificate-names.js";
@@ -49,7 +49,7 @@ export async function ensureCertificates(
 /** Renews the certificates while the cluster runs. The nodes reload the files by themselves. */
 export async function keepCertificates(
   dataDir: string,
-  { clock, complain }: Pick<Surroundings, "clock" | "complain">,
+  { clock, complain }: Pick<ProcessContext, "clock" | "complain">,
   signal: AbortSignal,
 ): Promise<never> {
   for (;;) {

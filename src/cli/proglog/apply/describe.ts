@@ -14,13 +14,13 @@ import {
 import { readSpec } from "../../../client/core/apply/read-spec.js";
 import { scheduleFields } from "../../../client/core/apply/schedule-fields.js";
 import type { SpecChange } from "../../../client/core/apply/spec.js";
-import { byLog, Stored } from "../../../client/core/apply/stored.js";
+import { byLog, ClusterReader } from "../../../client/core/apply/stored.js";
 import { hasCode } from "../../../client/core/errors.js";
 import { partsOf } from "../../../client/core/log-base.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import { settingNames } from "../../../common/api/log-settings.js";
 import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queue-settings.js";
-import { fewAtOnce } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/few-at-once.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { mebibytesMax } from "./apply-file.js";
@@ -35,12 +35,12 @@ export async function describe(session: Session, isJson: boolean): Promise<numbe
   const { client, output, timeoutMs, stopping: signal } = session;
   const { complain } = session.surroundings;
   const limits = { timeoutMs, signal };
-  const stored = new Stored(partsOf(client).calls, limits);
+  const stored = new ClusterReader(partsOf(client).calls, limits);
   const written = (fields: Entries): object =>
     Object.fromEntries(isJson ? fields : fields.map(([name, one]) => [name, withUnit(name, one)]));
   const [allQueues, allLogs] = [await stored.queues(), await stored.logs()];
-  const listed = (await fewAtOnce(allLogs, async (log) => stored.schedules(log))).flat();
-  const allSchedules = await fewAtOnce(listed, async ({ log, name }) => {
+  const listed = (await mapConcurrent(allLogs, async (log) => stored.schedules(log))).flat();
+  const allSchedules = await mapConcurrent(listed, async ({ log, name }) => {
     const schedule = await stored.schedule(log, name);
     return schedule ? { log, name, fields: Object.entries(scheduleFields(name, schedule)) } : [];
   });

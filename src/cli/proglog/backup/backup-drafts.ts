@@ -24,14 +24,14 @@ function hostTag(): string {
 }
 
 /** A new name for a draft of this file. */
-export function draftOf(name: string, random: Random): string {
+export function tempNameOf(name: string, random: Random): string {
   const { read } = new TextEncoder().encodeInto(name, new Uint8Array(stemBytesMax));
   const owner = `${hostTag()}-${String(process.pid)}`;
   return `${name.slice(0, read)}.${owner}-${random.uuid().slice(0, 8)}.part`;
 }
 
 /** Removes the drafts that killed commands have left in a directory, whatever they were for. */
-export async function removeAbandonedDrafts(disk: NodeDisk, clock: Clock): Promise<void> {
+export async function removeAbandonedTempFiles(disk: NodeDisk, clock: Clock): Promise<void> {
   for (const name of await disk.list("")) {
     const [, host, pid] = draftPattern.exec(name) ?? [];
     if (host === undefined) continue;

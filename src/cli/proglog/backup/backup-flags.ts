@@ -15,7 +15,7 @@ import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { logFlag } from "../flags.js";
 import { progressLine } from "./backup-progress.js";
-import type { BackupSurroundings } from "./backup.js";
+import type { BackupContext } from "./backup.js";
 
 const backupFlags = {
   all: { boolean: true, describe: "Copy the whole cluster: logs, cursors and queues" },
@@ -118,7 +118,7 @@ export const restoreCommand: ProglogCommand = {
   },
 };
 
-function surroundingsOf({ clock, output, stopping, surroundings }: Session): BackupSurroundings {
+function surroundingsOf({ clock, output, stopping, surroundings }: Session): BackupContext {
   const { random, writeError } = surroundings;
   return {
     clock,

@@ -17,9 +17,9 @@ import type { BackupSink } from "../../../storage/backup-file.js";
 import { DiskError, syncFile } from "../../../storage/disk/disk.js";
 import type { Disk, DiskFault, DiskFile } from "../../../storage/disk/disk.js";
 import { NodeDisk } from "../../../storage/disk/node-disk.js";
-import { draftOf } from "./backup-drafts.js";
+import { tempNameOf } from "./backup-drafts.js";
 
-export interface BackupPlace<Directory extends Disk = Disk> {
+export interface BackupLocation<Directory extends Disk = Disk> {
   readonly disk: Directory;
   readonly name: string;
 }
@@ -37,7 +37,7 @@ export function fileOf(split: Readonly<Record<string, unknown>>): string {
 }
 
 /** Finds the directory and the name of a backup. Links are followed. @throws UsageError */
-export function placeOf(path: string): BackupPlace<NodeDisk> {
+export function locationOf(path: string): BackupLocation<NodeDisk> {
   // Node.js puts this character in place of bytes that aren't UTF-8, which would be another name.
   if (path.includes("\uFFFD")) {
     throw new UsageError(`The name ${path} isn't UTF-8; use - and let the shell open the file.`);
@@ -87,11 +87,11 @@ function targetOf(path: string): string {
 
 /** Opens a backup. @throws UsageError if there is no such file. */
 export async function openBackup(path: string): Promise<DiskFile> {
-  const { disk, name } = placeOf(path);
+  const { disk, name } = locationOf(path);
   if (statOf(join(disk.rootDirectory, name)) === undefined) {
     throw new UsageError(`There is no file ${path}.`);
   }
-  return telling(path, async () => disk.open(name));
+  return withDiskErrors(path, async () => disk.open(name));
 }
 
 /**
@@ -101,12 +101,12 @@ export async function openBackup(path: string): Promise<DiskFile> {
  *   name in the meantime; DiskError; what `write` throws.
  */
 export async function keepBackup<T>(
-  { disk, name }: BackupPlace,
+  { disk, name }: BackupLocation,
   random: Random,
   write: (sink: BackupSink) => Promise<T>,
 ): Promise<T> {
   const formerMs = await replacedMs(disk, name);
-  const draft = draftOf(name, random);
+  const draft = tempNameOf(name, random);
   const file = await disk.create(draft);
   try {
     const written = await write(fileSink(file));
@@ -155,7 +155,7 @@ const faults: Readonly<Record<DiskFault, string>> = {
 };
 
 /** Runs `run`, and turns a failure of the disk into an error that names `what`. */
-export async function telling<T>(what: string, run: () => Promise<T>): Promise<T> {
+export async function withDiskErrors<T>(what: string, run: () => Promise<T>): Promise<T> {
   try {
     return await run();
   } catch (error) {

@@ -4,7 +4,7 @@
  */
 import { formatBytes } from "../../../agent/options/option-kinds.js";
 import type { Clock, Timer } from "../../../common/clock.js";
-import type { ProglogSurroundings } from "../surroundings.js";
+import type { ProglogContext } from "../surroundings.js";
 
 const everyMs = 200;
 const stallMs = 10_000;
@@ -16,7 +16,7 @@ const clearLine = "\r\u001b[K";
 export function progressLine({
   terminals,
   writeError,
-}: ProglogSurroundings): ((line: string) => void) | undefined {
+}: ProglogContext): ((line: string) => void) | undefined {
   return terminals.stderr ? (line) => writeError(`${clearLine}${line}`) : undefined;
 }
 

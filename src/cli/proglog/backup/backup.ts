@@ -10,7 +10,7 @@
 import { parseInteger } from "../../../agent/options/option-kinds.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { hasCode } from "../../../client/core/errors.js";
-import { pauseBeforeTry } from "../../../client/core/try-pause.js";
+import { backOffBeforeRetry } from "../../../client/core/try-pause.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { SecretOptions } from "../../../client/grpc/secrets.js";
 import { partitionOf, topicOf } from "../../../common/api/log-description.js";
@@ -24,8 +24,8 @@ import { isTrimmedError } from "../../../storage/commit-log/trimmed.js";
 import { isRefusal } from "../../../wire/call-errors.js";
 import { credentialsWith } from "../../../wire/credentials.js";
 import { gatewayHint } from "../gateway-hint.js";
-import { removeAbandonedDrafts } from "./backup-drafts.js";
-import { fileOf, keepBackup, pipeName, placeOf, telling } from "./backup-place.js";
+import { removeAbandonedTempFiles } from "./backup-drafts.js";
+import { fileOf, keepBackup, locationOf, pipeName, withDiskErrors } from "./backup-place.js";
 import { BackupProgress, roundBytes } from "./backup-progress.js";
 import { SourceError, copyCluster } from "./cluster-source.js";
 import { copyLog } from "./log-copy.js";
@@ -57,7 +57,7 @@ export interface BackupOptions {
 }
 
 /** What backup and restore need from the process. */
-export interface BackupSurroundings {
+export interface BackupContext {
   readonly clock: Clock;
   readonly random: Random;
   /** Prints a line on standard output. */
@@ -88,7 +88,7 @@ export function backupOptions(
 }
 
 /** What `backup` needs from the process. */
-export interface CopySurroundings extends BackupSurroundings {
+export interface CopyContext extends BackupContext {
   /** Standard output, for the file `-`. @throws UsageError if it is a terminal. */
   readonly openOutput: () => BackupSink;
   /** Makes standard output durable, if it is a file. */
@@ -102,13 +102,13 @@ interface Target {
   readonly canStartAgain: () => boolean;
 }
 
-function targetOf(file: string, surroundings: CopySurroundings): Target {
+function targetOf(file: string, surroundings: CopyContext): Target {
   const { openOutput, syncOutput, clock, random } = surroundings;
   if (file !== pipeName) {
-    const place = placeOf(file);
+    const place = locationOf(file);
     const keep: Target["keep"] = async (copy) =>
-      telling(file, async () => {
-        await removeAbandonedDrafts(place.disk, clock);
+      withDiskErrors(file, async () => {
+        await removeAbandonedTempFiles(place.disk, clock);
         return keepBackup(place, random, copy);
       });
     return { keep, canStartAgain: () => true };
@@ -128,7 +128,7 @@ function targetOf(file: string, surroundings: CopySurroundings): Target {
 }
 
 /** A backup under way. */
-interface Copying extends BackupSurroundings {
+interface Copying extends BackupContext {
   readonly options: BackupOptions;
   readonly source: LogSource;
   readonly target: Target;
@@ -144,10 +144,7 @@ export type Saved = BackupSummary | (BackupSummary & ClusterCounts);
  *
  * @throws UsageError; ProglogError if the cluster or the disk fails; the signal's reason.
  */
-export async function backup(
-  options: BackupOptions,
-  surroundings: CopySurroundings,
-): Promise<Saved> {
+export async function backup(options: BackupOptions, surroundings: CopyContext): Promise<Saved> {
   const { clock, random, signal, print, note, showProgress } = surroundings;
   const { file, servers, secrets, discovery, timeoutMs, logName, all } = options;
   const target = targetOf(file, surroundings);
@@ -212,7 +209,8 @@ async function saveCluster(copying: Copying): Promise<Saved> {
     if (!source.servers.haveAllFailed([...failures.keys()])) continue;
     const errors = [...failures.values()];
     const isFinal = errors.every(({ code }) => code === "not-found");
-    if (isFinal || !(await pauseBeforeTry(clock, roundPauseMs, deadline))) throw clearest(errors);
+    if (isFinal || !(await backOffBeforeRetry(clock, roundPauseMs, deadline)))
+      throw clearest(errors);
     failures = new Map();
   }
 }

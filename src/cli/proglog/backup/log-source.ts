@@ -8,7 +8,7 @@ import type { ClientParts } from "../../../client/client.js";
 import { Calls } from "../../../client/core/calls.js";
 import { LogLookup } from "../../../client/core/log-lookup.js";
 import { overdueMs } from "../../../client/core/lookout.js";
-import { WaitLimit } from "../../../client/core/wait-limit.js";
+import { ConsumerTimeout } from "../../../client/core/wait-limit.js";
 import { LogReads, endOf } from "../../../client/grpc/consume/log-reads.js";
 import { RangeReader } from "../../../client/grpc/consume/range-reader.js";
 import type { CallLimits, NodeCalls } from "../../../client/grpc/node-calls.js";
@@ -201,7 +201,7 @@ export class LogSource {
     to: number,
     purgeCount: number,
   ): AsyncGenerator<RecordBatch, void, undefined> {
-    const limit = new WaitLimit(this.#clock, patienceMs);
+    const limit = new ConsumerTimeout(this.#clock, patienceMs);
     const signal = AbortSignal.any([this.#signal, limit.signal]);
     const range = { from, to, signal, limit, follow: false, consistency: "linearizable" } as const;
     yield* new RangeReader(this.#reads, { ...range, purgeCount, deadlineMs: Infinity }).batches();

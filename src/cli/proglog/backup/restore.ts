@@ -12,19 +12,19 @@ import { restore as restoreInto } from "../../../restore/restore.js";
 import type { Restored, RestoreParts } from "../../../restore/restore.js";
 import { flagOf, nodeOptions, parseOption } from "../../../agent/options/options.js";
 import type { NodeOptions } from "../../../agent/options/options.js";
-import { keepingOwner, missingPaths } from "../../../agent/owners.js";
+import { missingPaths, preservingOwner } from "../../../agent/owners.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
 import { BackupReader, chunksOf } from "../../../storage/backup-file.js";
 import type { Checkpoint, DefaultRetention } from "../../../storage/checkpoint/checkpoint.js";
-import { LevelCheckpointStore } from "../../../storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../storage/checkpoint/level-checkpoint.js";
 import { NodeDisk } from "../../../storage/disk/node-disk.js";
 import { quoted } from "../../shell-words.js";
 import { textOf } from "../flags.js";
-import { fileOf, openBackup, pipeName, telling } from "./backup-place.js";
+import { fileOf, openBackup, pipeName, withDiskErrors } from "./backup-place.js";
 import { BackupProgress } from "./backup-progress.js";
 import { countsText } from "./backup.js";
-import type { BackupSurroundings } from "./backup.js";
+import type { BackupContext } from "./backup.js";
 
 const optionKeys = [
   "dataDir",
@@ -64,7 +64,7 @@ export function restoreOptions(split: Readonly<Record<string, unknown>>): Restor
   return { ...rest, file: fileOf(split), dataDir, logName, ...flags };
 }
 
-export interface RestoreSurroundings extends BackupSurroundings {
+export interface RestoreContext extends BackupContext {
   readonly hostname: string;
   /** Standard input, for the file `-`. @throws UsageError if it is a terminal. */
   readonly openInput: () => AsyncIterable<Buffer>;
@@ -78,7 +78,7 @@ export interface RestoreSurroundings extends BackupSurroundings {
  */
 export async function restore(
   options: RestoreOptions,
-  surroundings: RestoreSurroundings,
+  surroundings: RestoreContext,
 ): Promise<Restored> {
   const { print, note, openInput } = surroundings;
   const { file, json, dataDir } = options;
@@ -86,7 +86,7 @@ export async function restore(
   try {
     const backup = await (saved === undefined
       ? BackupReader.open("Standard input", openInput())
-      : telling(file, async () => BackupReader.open(saved.path, chunksOf(saved))));
+      : withDiskErrors(file, async () => BackupReader.open(saved.path, chunksOf(saved))));
     const backupBytes = await saved?.size();
     const keepsSize = backup.contents.kind === "cluster" && options.segmentBytes === undefined;
     const restored = await intoDirectory(options, surroundings, async (parts, progress) =>
@@ -110,7 +110,7 @@ export async function restore(
 /** Runs a restore of any kind. If it fails, the directories that it has created go. */
 export async function intoDirectory<Result>(
   options: RestoreOptions,
-  { clock, random, signal, hostname, showProgress }: RestoreSurroundings,
+  { clock, random, signal, hostname, showProgress }: RestoreContext,
   write: (parts: Omit<RestoreParts, "backup">, progress: BackupProgress) => Promise<Result>,
 ): Promise<Result> {
   const {
@@ -133,11 +133,12 @@ export async function intoDirectory<Result>(
     replacesSource,
     rpcAddr: node.advertiseRpcAddr,
     httpAddr: node.advertiseHttpAddr,
-    openCheckpoints: async () => LevelCheckpointStore.open(join(disk.rootDirectory, "checkpoint")),
+    openCheckpoints: async () =>
+      LevelDbCheckpointStore.open(join(disk.rootDirectory, "checkpoint")),
   };
   try {
-    return await telling(options.dataDir, async () =>
-      keepingOwner(dataDir, async () => write(parts, progress)),
+    return await withDiskErrors(options.dataDir, async () =>
+      preservingOwner(dataDir, async () => write(parts, progress)),
     );
   } catch (error) {
     // This fails for a directory that wasn't created, or that somebody else has filled.

@@ -2,15 +2,15 @@
  * Reads where a bucket is, and what `proglog bucket` should do, from the command line and the
  * environment.
  */
-import type { BucketPlace } from "../../../agent/bucket/open-bucket.js";
+import type { BucketLocation } from "../../../agent/bucket/open-bucket.js";
 import { UsageError } from "../../../common/usage-error.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import { integerOf, isOn, textOf, textsOf } from "../flags.js";
-import type { ProglogSurroundings } from "../surroundings.js";
+import type { ProglogContext } from "../surroundings.js";
 
 export interface BucketOptions {
   readonly action: "list" | "check" | "forget";
-  readonly place: BucketPlace;
+  readonly place: BucketLocation;
   readonly clusterId: string | undefined;
   readonly toEntry?: number | undefined;
   readonly isConfirmed: boolean;
@@ -18,7 +18,7 @@ export interface BucketOptions {
   readonly json: boolean;
 }
 
-type Env = ProglogSurroundings["env"];
+type Env = ProglogContext["env"];
 
 /** True for what is meant as the address of a bucket, even if it's a wrong one. */
 export function isBucketAddress(text: string): boolean {
@@ -26,7 +26,7 @@ export function isBucketAddress(text: string): boolean {
 }
 
 /** A node reads the same variables, so that the commands need no flags where a node runs. */
-export function placeOfBucket(address: string, split: SplitArguments, env: Env): BucketPlace {
+export function bucketLocationOf(address: string, split: SplitArguments, env: Env): BucketLocation {
   const endpoint = textOf(split, "bucket-endpoint") ?? variable(env, "PROGLOG_BUCKET_ENDPOINT");
   const region = textOf(split, "bucket-region") ?? variable(env, "PROGLOG_BUCKET_REGION");
   return { address, endpoint, region };
@@ -58,5 +58,5 @@ export function bucketOptions(split: SplitArguments, env: Env): BucketOptions {
   }
   const isForced = isOn(split, "force");
   const flags = { toEntry, isForced, isConfirmed: isOn(split, "yes"), json: isOn(split, "json") };
-  return { action, place: placeOfBucket(address, split, env), clusterId: ids[0], ...flags };
+  return { action, place: bucketLocationOf(address, split, env), clusterId: ids[0], ...flags };
 }

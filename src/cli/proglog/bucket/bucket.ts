@@ -10,7 +10,10 @@ import { timeText } from "../../../restore/bucket/backup-catalog.js";
 import { BucketCalls } from "../../../restore/bucket/bucket-calls.js";
 import { checkBucket, noBackup } from "../../../restore/bucket/check-bucket.js";
 import type { BucketCheck } from "../../../restore/bucket/check-bucket.js";
-import { describeCluster, sharersOf } from "../../../restore/bucket/describe-cluster.js";
+import {
+  clustersSharingSegment,
+  describeCluster,
+} from "../../../restore/bucket/describe-cluster.js";
 import type { ClusterDescription } from "../../../restore/bucket/describe-cluster.js";
 import { forgetCluster } from "../../../restore/bucket/forget-cluster.js";
 import { forkText } from "../../../restore/bucket/histories.js";
@@ -21,7 +24,7 @@ import type { Bucket } from "../../../storage/bucket/bucket.js";
 import { BackupProgress, progressLine, roundBytes } from "../backup/backup-progress.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
-import { harmless } from "../queue-lines.js";
+import { escapeLine } from "../queue-lines.js";
 import type { BucketOptions } from "./bucket-options.js";
 
 /** Even an idle cluster writes a base each day. */
@@ -63,7 +66,7 @@ export async function runBucket(
   const progress = new BackupProgress(clock, progressLine(surroundings));
   const running = { list, check, forget }[options.action]({ ...options, session, calls, progress });
   const [result, lines, code = exitCodes.done] = await running.finally(() => progress.end());
-  for (const line of options.json ? [JSON.stringify(result)] : lines.map(harmless)) {
+  for (const line of options.json ? [JSON.stringify(result)] : lines.map(escapeLine)) {
     await output.line(line);
   }
   return code;
@@ -128,7 +131,7 @@ async function isUnusedCopy(
   all: readonly BucketCheck[],
 ): Promise<boolean> {
   if (one.faults.length !== 1 || one.faults[0]?.what !== noBackup) return false;
-  const sharers = await sharersOf(calls, one.clusterId);
+  const sharers = await clustersSharingSegment(calls, one.clusterId);
   return all.some(({ clusterId, faults }) => faults.length === 0 && sharers.includes(clusterId));
 }
 

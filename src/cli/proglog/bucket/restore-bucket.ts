@@ -5,9 +5,9 @@
 import { resolve } from "node:path";
 
 import { openBucket } from "../../../agent/bucket/open-bucket.js";
-import type { BucketPlace } from "../../../agent/bucket/open-bucket.js";
+import type { BucketLocation } from "../../../agent/bucket/open-bucket.js";
 import { timeText } from "../../../restore/bucket/backup-catalog.js";
-import { forkText, rivalText } from "../../../restore/bucket/histories.js";
+import { foreignMarkerText, forkText } from "../../../restore/bucket/histories.js";
 import type { RestoreStep } from "../../../restore/bucket/replay-journal.js";
 import { restoreFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
 import type { RestoredFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
@@ -26,11 +26,11 @@ import {
   settingsIn,
   startLine,
 } from "../backup/restore.js";
-import type { RestoreOptions, RestoreSurroundings } from "../backup/restore.js";
+import type { RestoreContext, RestoreOptions } from "../backup/restore.js";
 import { integerOf, textOf } from "../flags.js";
-import type { ProglogSurroundings } from "../surroundings.js";
+import type { ProglogContext } from "../surroundings.js";
 import { parseTime, timeForms } from "../time-flag.js";
-import { placeOfBucket } from "./bucket-options.js";
+import { bucketLocationOf } from "./bucket-options.js";
 
 const stepNames: Readonly<Record<RestoreStep, string>> = {
   base: "Restoring the base",
@@ -41,7 +41,7 @@ const stepNames: Readonly<Record<RestoreStep, string>> = {
 };
 
 export interface BucketRestoreOptions extends RestoreOptions {
-  readonly place: BucketPlace;
+  readonly place: BucketLocation;
   readonly clusterId: string | undefined;
   readonly untilMs: number | undefined;
   readonly beforeEntry: number | undefined;
@@ -56,7 +56,7 @@ export interface BucketRestoreOptions extends RestoreOptions {
 export function bucketRestoreOptions(
   options: RestoreOptions,
   split: SplitArguments,
-  { env, clock }: Pick<ProglogSurroundings, "env" | "clock">,
+  { env, clock }: Pick<ProglogContext, "env" | "clock">,
 ): BucketRestoreOptions {
   if (options.logName !== undefined) {
     throw new UsageError("A bucket has the backup of a whole cluster; restore it without --log.");
@@ -66,7 +66,7 @@ export function bucketRestoreOptions(
   if (until !== undefined && untilMs === undefined) {
     throw new UsageError(`--until can't be ${JSON.stringify(until)}; it takes ${timeForms}.`);
   }
-  const place = placeOfBucket(options.file, split, env);
+  const place = bucketLocationOf(options.file, split, env);
   const acceptsDamage = split["accept-damage"] === true;
   const skipsCheck = split["skip-check"] === true;
   const clusterId = textOf(split, "cluster");
@@ -95,7 +95,7 @@ export function bucketRestoreOptions(
  */
 export async function restoreBucket(
   options: BucketRestoreOptions,
-  surroundings: RestoreSurroundings,
+  surroundings: RestoreContext,
   timeoutMs: number,
 ): Promise<void> {
   const { print, note } = surroundings;
@@ -139,7 +139,8 @@ function* notesOf(
   }
   if (restored.rival !== undefined) {
     yield (
-      `This may be a copy's history: ${rivalText(restored.rival)} (${restored.rival.key}). ` +
+      `This may be a copy's history: ${foreignMarkerText(restored.rival)} ` +
+      `(${restored.rival.key}). ` +
       "Check the newest records, or restore with an --until before the copy started."
     );
   }

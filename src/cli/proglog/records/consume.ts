@@ -36,20 +36,20 @@ import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { Progress } from "../progress.js";
 import { byArrival, byTime } from "./merge.js";
 import type { Found } from "./merge.js";
-import { fewAtOnce } from "../../../common/few-at-once.js";
-import { logsWithHoles, partitionsOf, tellOfPartitions } from "./partitions.js";
-import { Patience } from "./patience.js";
+import { mapConcurrent } from "../../../common/few-at-once.js";
+import { logsWithHoles, partitionsOf, warnOfPartitions } from "./partitions.js";
+import { StallTimeout } from "./patience.js";
 import {
   bounded,
+  boundForms,
+  boundsOf,
   checkOrder,
   countsOf,
   flagsToContinue,
   isCountFromEnd,
   pastHoles,
-  placeForms,
-  placesOf,
 } from "./ranges.js";
-import type { Places, Range } from "./ranges.js";
+import type { Range, RangeBounds } from "./ranges.js";
 import { lineOf } from "./record-line.js";
 
 const lineBreak = Buffer.from("\n");
@@ -68,8 +68,8 @@ const conflicts = [
 interface ConsumePlan {
   /** The name of a topic, to read instead of one log. */
   readonly topic: string | undefined;
-  readonly from: Places | undefined;
-  readonly to: Places | undefined;
+  readonly from: RangeBounds | undefined;
+  readonly to: RangeBounds | undefined;
   /** The name of a cursor, to use instead of `from`. */
   readonly cursor: string | undefined;
   /** True: wait until no other reader has the cursor, and claim it. */
@@ -103,7 +103,7 @@ export const consumeCommand: ProglogCommand = {
       .option("topic", { ...textFlag, describe: "Read all partitions of this topic, by time" })
       .option("from", {
         ...textFlag,
-        describe: `Where to start: ${placeForms}`,
+        describe: `Where to start: ${boundForms}`,
         defaultDescription: "earliest",
       })
       .option("to", { ...textFlag, describe: "End before this offset or time, as for --from" })
@@ -159,8 +159,8 @@ function planOf(split: SplitArguments): ConsumePlan {
   const max = Number.MAX_SAFE_INTEGER;
   return {
     topic,
-    from: placesOf(split, "from"),
-    to: placesOf(split, "to"),
+    from: boundsOf(split, "from"),
+    to: boundsOf(split, "to"),
     cursor,
     exclusive,
     search: searchOf(split),
@@ -185,7 +185,7 @@ function searchOf(split: SplitArguments): ConsumePlan["search"] {
 class Consumption {
   readonly #plan: ConsumePlan;
   readonly #session: Session;
-  readonly #patience: Patience;
+  readonly #patience: StallTimeout;
   readonly #progress: Progress;
   readonly #signal: AbortSignal;
   #ranges: readonly Range[] = [];
@@ -197,7 +197,7 @@ class Consumption {
     const { clock, timeoutMs, stopping, output, surroundings } = session;
     this.#plan = plan;
     this.#session = session;
-    this.#patience = new Patience(clock, timeoutMs);
+    this.#patience = new StallTimeout(clock, timeoutMs);
     this.#progress = new Progress(surroundings, () => this.#progressText());
     this.#signal = AbortSignal.any([stopping, output.gone, this.#patience.over]);
   }
@@ -397,7 +397,7 @@ async function rangesOf(
   const waitMs = needsEnd && consistency !== "local" ? timeoutMs : leaderlessMs;
   if (topic === undefined) {
     const advice = `This reads only partition 0; --topic ${logName} reads all of them.`;
-    await tellOfPartitions({ ...session, timeoutMs: waitMs }, advice);
+    await warnOfPartitions({ ...session, timeoutMs: waitMs }, advice);
   } else if (names.length > 1) {
     surroundings.complain(`Reading all ${names.length} partitions of the topic ${topic}.`);
   }
@@ -408,7 +408,7 @@ async function rangesOf(
       ? await logsWithHoles(topic ?? logName, { ...session, timeoutMs: waitMs })
       : undefined;
   const limits = { consistency, timeoutMs, signal };
-  return fewAtOnce(ranges, async (given, at) => {
+  return mapConcurrent(ranges, async (given, at) => {
     const known = { ...given, hasHoles: holed?.has(names[at] ?? "") === true };
     const range = { ...known, from: await pastHoles(known, known.from, limits) };
     const to = tos?.[at] ?? "latest";

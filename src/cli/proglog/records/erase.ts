@@ -21,7 +21,7 @@ import type { ProglogCommand, Session } from "../command.js";
 import { errorLineOf } from "../error-line.js";
 import { exitCodes } from "../exit-codes.js";
 import { isOn, logFlag, textOf } from "../flags.js";
-import { harmless } from "../queue-lines.js";
+import { escapeLine } from "../queue-lines.js";
 import { tableLines } from "../table.js";
 
 /** Only a new state ends the leader's wait early, so this is how fresh `waitsFor` is. */
@@ -63,7 +63,7 @@ export const erasuresCommand: ProglogCommand = {
     async ({ client, logName, timeoutMs, stopping: signal, output }) => {
       const erasures = await client.log(logName).erasures({ timeoutMs, signal });
       const lines = isOn(split, "json") ? [JSON.stringify(erasures)] : erasureLines(erasures);
-      for (const line of lines) await output.line(harmless(line));
+      for (const line of lines) await output.line(escapeLine(line));
       return exitCodes.done;
     },
 };
@@ -145,7 +145,7 @@ async function untilDone(started: Erasure, watched: Watched, session: Session): 
   const { clock, stopping, surroundings } = session;
   let told = "";
   const tell = (text: string): void => {
-    if (text !== told) surroundings.complain(harmless(text));
+    if (text !== told) surroundings.complain(escapeLine(text));
     told = text;
   };
   let erasure = started;

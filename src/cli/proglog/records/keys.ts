@@ -8,12 +8,12 @@ import type { Argv } from "yargs";
 
 import type { ListKeysOptions } from "../../../client/core/keys/key-pages.js";
 import { pageLimit } from "../../../common/api/key-pages.js";
-import { harmless } from "../../terminal-text.js";
+import { escapeLine } from "../../terminal-text.js";
 import type { ProglogCommand, Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { logRecordOf } from "./consume.js";
-import { tellOfPartitions } from "./partitions.js";
+import { warnOfPartitions } from "./partitions.js";
 import { lineOf } from "./record-line.js";
 
 interface KeysPlan extends Pick<ListKeysOptions, "keyPrefix" | "after" | "reverse"> {
@@ -55,7 +55,7 @@ export const keysCommand: ProglogCommand = {
 async function printKeys({ limit, isJson, ...range }: KeysPlan, session: Session): Promise<number> {
   const { client, logName, timeoutMs, stopping: signal, output } = session;
   const log = client.log(logName);
-  await tellOfPartitions(
+  await warnOfPartitions(
     session,
     `This lists only the first. For the next, use --log ${logName}~1.`,
   );
@@ -65,7 +65,7 @@ async function printKeys({ limit, isJson, ...range }: KeysPlan, session: Session
     const { records, next } = await log.listKeys({ ...options, timeoutMs, signal });
     for (const record of records) {
       // A key may have a line break, which would look like two keys.
-      await output.line(isJson ? lineOf(logRecordOf(record), undefined) : harmless(record.key));
+      await output.line(isJson ? lineOf(logRecordOf(record), undefined) : escapeLine(record.key));
     }
     [left, after] = [left - records.length, next];
   }

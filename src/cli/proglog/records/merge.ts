@@ -6,7 +6,7 @@
  */
 import type { RecordLoop } from "../../../client/grpc/client-log.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
-import { fewAtOnce } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/few-at-once.js";
 
 /** A record, and the position of its loop in the list. */
 export interface Found {
@@ -32,7 +32,7 @@ export async function* byTime(
     heads.splice(heads.findLastIndex((head) => isLater(head, found)) + 1, 0, found);
   };
   try {
-    await fewAtOnce(loops, async (_, at) => pull(at).then(onAnswer));
+    await mapConcurrent(loops, async (_, at) => pull(at).then(onAnswer));
     for (let head = heads.pop(); head !== undefined; head = heads.pop()) {
       yield head;
       await pull(head.at);

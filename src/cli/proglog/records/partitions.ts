@@ -41,7 +41,7 @@ export async function logsWithHoles(
  *
  * @param advice What follows the number of partitions in the message.
  */
-export async function tellOfPartitions(session: Session, advice: string): Promise<void> {
+export async function warnOfPartitions(session: Session, advice: string): Promise<void> {
   const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
   // The default log can't have more, and the name of a later partition says what it is.
   if (logName === "default" || topicOf(logName) !== logName) return;

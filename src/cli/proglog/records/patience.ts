@@ -5,7 +5,7 @@
 import type { Clock, Timer } from "../../../common/clock.js";
 
 /** Aborts a signal when nothing has arrived for too long. Time during a pause doesn't count. */
-export class Patience {
+export class StallTimeout {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #over = new AbortController();

@@ -37,7 +37,7 @@ import {
 import { isJson, jsonOfLine, looksLikeJson, textOfLine } from "../json-lines.js";
 import { Progress } from "../progress.js";
 import { linesOf } from "./lines.js";
-import { tellOfPartitions } from "./partitions.js";
+import { warnOfPartitions } from "./partitions.js";
 import { PrefixWriter } from "./prefix-writer.js";
 import type { Failure } from "./prefix-writer.js";
 import { contentOfLine } from "./record-line.js";
@@ -195,7 +195,7 @@ class Production {
     await client.status({ timeoutMs, signal: stopping });
     if (this.#log !== client) await this.#log.endOffset({ timeoutMs, signal: stopping });
     const advice = `These records go to partition 0; --log ${logName}~1 names the next one.`;
-    await tellOfPartitions(this.#session, advice);
+    await warnOfPartitions(this.#session, advice);
     const isInputTyped = this.#isFromInput && surroundings.terminals.stdin;
     if (isInputTyped) surroundings.complain("Type one record on each line. Ctrl-D ends the input.");
     const progress = new Progress(surroundings, () => {

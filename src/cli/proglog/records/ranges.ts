@@ -15,10 +15,10 @@ import { textOf } from "../flags.js";
 import { parseTime, timeForms } from "../time-flag.js";
 
 /** What `--from` and `--to` take, for help and errors. */
-export const placeForms = `an offset, earliest, latest, -N for the last N records, or ${timeForms}`;
+export const boundForms = `an offset, earliest, latest, -N for the last N records, or ${timeForms}`;
 
 /** Returns the place in each of `count` logs. @throws UsageError if it names more, or fewer. */
-export type Places = (count: number, nowMs: number) => readonly From[];
+export type RangeBounds = (count: number, nowMs: number) => readonly From[];
 
 /** A range of one log. */
 export interface Range {
@@ -37,14 +37,14 @@ export interface Range {
 }
 
 /** Reads `--from` or `--to`. @throws UsageError */
-export function placesOf(split: SplitArguments, flag: string): Places | undefined {
+export function boundsOf(split: SplitArguments, flag: string): RangeBounds | undefined {
   const given = textOf(split, flag);
   if (given === undefined) return undefined;
   const texts = /^\d+(?:,\d+)+$/.test(given) ? given.split(",") : [given];
   const placeOf = (text: string, nowMs: number): From => {
     const place = parsePlace(text, nowMs);
     if (place !== undefined) return place;
-    throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${placeForms}.`);
+    throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${boundForms}.`);
   };
   for (const text of texts) placeOf(text, 0);
   return (count, nowMs) => {

@@ -16,10 +16,10 @@ import { counted } from "../../../service/explain/types.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "../command.js";
 import { isOn, textFlag, textOf } from "../flags.js";
-import { harmless } from "../queue-lines.js";
+import { escapeLine } from "../queue-lines.js";
 import { tableLines } from "../table.js";
 import { parseTime, timeForms } from "../time-flag.js";
-import { printing } from "./topic-steps.js";
+import { printCommand } from "./topic-steps.js";
 
 /** A row of the list names at most this many topics. */
 const topicsShownMax = 5;
@@ -60,19 +60,19 @@ function planOf(split: SplitArguments): RunCommand {
   if ("to" in split && action !== "reset") throw new UsageError("Only groups reset takes --to.");
   if (action === "list") {
     if (name !== undefined) throw new UsageError("groups list takes no name; use groups show.");
-    return printing(isJson, async (calls) => calls.groups(topic), listLines);
+    return printCommand(isJson, async (calls) => calls.groups(topic), listLines);
   }
   if (name === undefined) throw new UsageError(`groups ${action} needs the name of a group.`);
   if (action === "show") {
     if (topic !== undefined) throw new UsageError("groups show doesn't take --topic.");
-    return printing(isJson, async (calls) => calls.group(name), groupLines);
+    return printCommand(isJson, async (calls) => calls.group(name), groupLines);
   }
   const text = textOf(split, "to");
   if (topic === undefined || text === undefined) {
     throw new UsageError("groups reset needs --topic and --to.");
   }
   targetOf(text, 0);
-  return printing(
+  return printCommand(
     isJson,
     async (calls, { clock }) =>
       calls.reset({ name, log: topic, to: targetOf(text, clock.wallNow()) }),
@@ -98,7 +98,9 @@ function lagTable(
   const isShown = rows.some((row) => row[at] !== undefined);
   return tableLines(
     [titles, ...rows].map((row) =>
-      row.filter((_, column) => isShown || column !== at).map((cell) => harmless(`${cell ?? "-"}`)),
+      row
+        .filter((_, column) => isShown || column !== at)
+        .map((cell) => escapeLine(`${cell ?? "-"}`)),
     ),
   );
 }
@@ -145,7 +147,7 @@ function groupLines(group: GroupDescription): string[] {
 
 function rowOf({ id, instanceId, host, assigned }: GroupMember): string[] {
   const owned = assigned.map(({ topic, partitions }) => `${topic}: ${partitions.join(",")}`);
-  return [id, harmless(instanceId ?? "-"), host, owned.join("; ") || "-"];
+  return [id, escapeLine(instanceId ?? "-"), host, owned.join("; ") || "-"];
 }
 
 function resetLines({ group, topic, isNew, partitions }: GroupReset): string[] {

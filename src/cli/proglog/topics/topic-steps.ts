@@ -7,7 +7,7 @@ import { ProglogError } from "../../../common/errors.js";
 import type { RunCommand, Session } from "../command.js";
 import { errorLineOf } from "../error-line.js";
 import { exitCodeOf, exitCodes } from "../exit-codes.js";
-import { harmless } from "../queue-lines.js";
+import { escapeLine } from "../queue-lines.js";
 
 /** The usual remedies for these codes are about logs and cursors. */
 const remedies = {
@@ -17,7 +17,7 @@ const remedies = {
 };
 
 /** Returns a command that prints what `ask` returns, as JSON or as lines for people. */
-export function printing<Answer>(
+export function printCommand<Answer>(
   isJson: boolean,
   ask: (calls: TopicCalls, session: Session) => Promise<Answer>,
   linesOf: (answer: Answer) => readonly string[],
@@ -31,11 +31,11 @@ export function printing<Answer>(
       answer = await ask(new Calls(client, { timeoutMs, signal }), session);
     } catch (error) {
       if (!(error instanceof ProglogError)) throw error;
-      surroundings.complain(harmless(errorLineOf(error, remedies)));
+      surroundings.complain(escapeLine(errorLineOf(error, remedies)));
       return exitCodeOf(error);
     }
     for (const line of isJson ? [JSON.stringify(answer)] : linesOf(answer)) {
-      await output.line(harmless(line));
+      await output.line(escapeLine(line));
     }
     return exitCodes.done;
   };

@@ -12,7 +12,7 @@ import type { ProglogCommand } from "../command.js";
 import { isOn, textFlag, textOf } from "../flags.js";
 import { localRows, removalRows, retentionText } from "../log-lines.js";
 import { tableLines } from "../table.js";
-import { printing } from "./topic-steps.js";
+import { printCommand } from "./topic-steps.js";
 
 export const topicsCommand: ProglogCommand = {
   usage: "topics [action] [name]",
@@ -33,7 +33,7 @@ export const topicsCommand: ProglogCommand = {
     const prefix = textOf(split, "prefix");
     if (action === "list") {
       if (name !== undefined) throw new UsageError("topics list takes --prefix, not a name.");
-      return printing(isOn(split, "json"), async (calls) => calls.topics(prefix), listLines);
+      return printCommand(isOn(split, "json"), async (calls) => calls.topics(prefix), listLines);
     }
     if (action !== "show") {
       const range = "list or show. To change or delete a topic, use proglog logs";
@@ -41,7 +41,7 @@ export const topicsCommand: ProglogCommand = {
     }
     if (prefix !== undefined) throw new UsageError("Only topics list takes --prefix.");
     if (typeof name !== "string") throw new UsageError("topics show needs the name of a topic.");
-    return printing(isOn(split, "json"), async (calls) => calls.topic(name), topicLines);
+    return printCommand(isOn(split, "json"), async (calls) => calls.topic(name), topicLines);
   },
 };
 

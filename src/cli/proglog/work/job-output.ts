@@ -6,7 +6,7 @@
  */
 import { StringDecoder } from "node:string_decoder";
 
-import type { Outlet } from "./outlet.js";
+import type { SharedOutput } from "./outlet.js";
 
 type Chunks = AsyncIterable<Buffer>;
 
@@ -33,12 +33,20 @@ export async function keep(chunks: Chunks): Promise<Buffer | undefined> {
 }
 
 /** Resolves when everything is written. @throws the signal's reason. */
-export async function passBytes(chunks: Chunks, to: Outlet, signal: AbortSignal): Promise<void> {
+export async function passBytes(
+  chunks: Chunks,
+  to: SharedOutput,
+  signal: AbortSignal,
+): Promise<void> {
   for await (const chunk of chunks) await to.write(chunk, signal);
 }
 
 /** Like `passBytes`, in whole lines. Other programs wait for a line that is too long to keep. */
-export async function passLines(chunks: Chunks, to: Outlet, signal: AbortSignal): Promise<void> {
+export async function passLines(
+  chunks: Chunks,
+  to: SharedOutput,
+  signal: AbortSignal,
+): Promise<void> {
   let rest = Buffer.alloc(0);
   const line: { release?: (() => void) | undefined } = {};
   const write = async (bytes: Buffer): Promise<void> => {

@@ -8,12 +8,12 @@ import { fstatSync } from "node:fs";
 
 import { unlessAborted } from "../../../common/abort.js";
 import { Semaphore } from "../../../common/semaphore.js";
-import { harmlessLines } from "../../terminal-text.js";
-import type { ProglogSurroundings } from "../surroundings.js";
+import { escapeLines } from "../../terminal-text.js";
+import type { ProglogContext } from "../surroundings.js";
 
 type Write = (chunk: Buffer, done: (error?: Error | null) => void) => unknown;
 
-export class Outlet {
+export class SharedOutput {
   /** A program holds this while it's in the middle of a line. */
   readonly line = newLock();
   readonly #file: Semaphore;
@@ -43,22 +43,26 @@ export class Outlet {
   }
 }
 
-export type Outlets = Readonly<Record<"stdout" | "stderr", Outlet>>;
+export type SharedOutputs = Readonly<Record<"stdout" | "stderr", SharedOutput>>;
 
 /** @param onBroken Gets the error of a failed write. It must stop all jobs. */
-export function outletsOf(
-  { stdout, writeError, terminals }: ProglogSurroundings,
+export function sharedOutputsOf(
+  { stdout, writeError, terminals }: ProglogContext,
   onBroken: (error: Error) => void,
-): Outlets {
+): SharedOutputs {
   const failureIn = (name: string) => (cause: Error) =>
     onBroken(new Error(`Can't write to ${name}: ${cause.message}`, { cause }));
   const file = newLock();
   const toOutput: Write = (chunk, done) => stdout.write(chunk, done);
   const toErrors: Write = (chunk, done) =>
-    writeError(terminals.stderr ? harmlessLines(chunk.toString()) : chunk.toString(), done);
+    writeError(terminals.stderr ? escapeLines(chunk.toString()) : chunk.toString(), done);
   return {
-    stdout: new Outlet(file, toOutput, failureIn("standard output")),
-    stderr: new Outlet(areOneFile() ? file : newLock(), toErrors, failureIn("standard error")),
+    stdout: new SharedOutput(file, toOutput, failureIn("standard output")),
+    stderr: new SharedOutput(
+      areOneFile() ? file : newLock(),
+      toErrors,
+      failureIn("standard error"),
+    ),
   };
 }
 

@@ -29,7 +29,7 @@ const times = {
 };
 const isWindows = process.platform === "win32";
 
-interface Ending {
+interface ExitResult {
   /** The exit code or the signal, as text. Undefined if the program has succeeded. */
   readonly failure: string | undefined;
   /** False if a child still had standard output open. */
@@ -41,7 +41,7 @@ export class ProcessGroup {
   readonly stdout: Pipe;
   readonly stderr: Pipe;
   /** Resolves when all processes are gone, and the pipes are read. Rejects if none has started. */
-  readonly ended: Promise<Ending>;
+  readonly ended: Promise<ExitResult>;
   readonly #clock: Clock;
   readonly #sessions = new Set<number>();
   readonly #stopping = new AbortController();
@@ -89,7 +89,7 @@ export class ProcessGroup {
     this.#sessions.clear();
   }
 
-  async #watch(): Promise<Ending> {
+  async #watch(): Promise<ExitResult> {
     const { child, stdout, stderr } = this;
     const drain = async (outputMs: number, signal?: AbortSignal) =>
       Promise.all([stdout.drain(outputMs, signal), stderr.drain(times.drainMs, signal)]);

@@ -9,7 +9,7 @@ import { onAbort } from "../../../common/abort.js";
 import type { Session } from "../command.js";
 import { lostInterpreter, refuseMissing } from "./executable.js";
 import { ErrorText, keep, passBytes, passLines, resultBytesMax } from "./job-output.js";
-import type { Outlets } from "./outlet.js";
+import type { SharedOutputs } from "./outlet.js";
 import { ProcessGroup } from "./process-group.js";
 import { processTable } from "./process-table.js";
 
@@ -32,7 +32,7 @@ interface ProgramParts {
   readonly hasResults: boolean;
   readonly isConcurrent: boolean;
   readonly session: Session;
-  readonly outlets: Outlets;
+  readonly outlets: SharedOutputs;
   readonly warn: (line: string) => void;
   /** Must close the worker, which aborts its jobs and gives them back. */
   readonly onUnstartable: (error: Error) => void;

@@ -14,8 +14,8 @@ import { errorLineOf } from "../error-line.js";
 import { exitCodes } from "../exit-codes.js";
 import { durationOf, integerOf, textFlag, textOf, textsOf } from "../flags.js";
 import { notePartition } from "../topics/partition-notes.js";
-import { outletsOf } from "./outlet.js";
-import type { Outlets } from "./outlet.js";
+import { sharedOutputsOf } from "./outlet.js";
+import type { SharedOutputs } from "./outlet.js";
 import { Program } from "./program.js";
 
 export const workFlags = {
@@ -55,7 +55,7 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
   if (results === logName) throw new UsageError("--results can't be the log that holds the jobs.");
   const broken = new AbortController();
   const onBroken = (error: Error): void => broken.abort(error);
-  const outlets = outletsOf(surroundings, onBroken);
+  const outlets = sharedOutputsOf(surroundings, onBroken);
   let worker: RunningWorker | undefined;
   const warn = (line: string): void => {
     void pauseWhileBusy(outlets, worker, concurrency);
@@ -107,7 +107,7 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
 
 /** Behind a stalled reader, one job after another would time out, and their errors pile up. */
 async function pauseWhileBusy(
-  { stdout, stderr }: Outlets,
+  { stdout, stderr }: SharedOutputs,
   worker: RunningWorker | undefined,
   concurrency: number,
 ): Promise<void> {

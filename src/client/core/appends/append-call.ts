@@ -10,8 +10,8 @@ import { joinedStep } from "../cursors/joined-moves.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import type { AfterStep, WriteConcern } from "../options/append-options.js";
 import { Delivery, unsent } from "./delivery.js";
-import type { AppendName, Conditions, DeliveryTerms } from "./delivery.js";
-import type { Place } from "./lane.js";
+import type { AppendName, Conditions, DeliveryOptions } from "./delivery.js";
+import type { Registration } from "./lane.js";
 
 /** The result of `produceBatch`: where and when the records were appended. */
 export interface BatchReceipt {
@@ -30,7 +30,7 @@ export interface BatchReceipt {
 }
 
 /** The checked options of a call. */
-export interface CallTerms extends Conditions, Pick<DeliveryTerms, "named"> {
+export interface AppendCallOptions extends Conditions, Pick<DeliveryOptions, "named"> {
   /** Undefined for the default, `majority`. */
   readonly w?: WriteConcern | undefined;
   readonly idempotencyKey?: string | undefined;
@@ -42,7 +42,7 @@ export interface CallTerms extends Conditions, Pick<DeliveryTerms, "named"> {
 
 type CallState = "waiting" | "queued" | "batched" | "settled";
 
-const noTerms: CallTerms = {};
+const noTerms: AppendCallOptions = {};
 const callEnded = new ProglogError("unavailable", "The call has ended.");
 
 /**
@@ -87,7 +87,7 @@ export abstract class AppendCall {
    * of the shared append that carries the call (cursors/offers.ts).
    */
   delivery = unsent;
-  place: Place | undefined;
+  place: Registration | undefined;
   onSettled: (() => void)[] | undefined;
   #state: CallState = "waiting";
   #toResult: ((receipt: BatchReceipt) => unknown) | undefined;
@@ -144,7 +144,7 @@ export class Batch<Call extends AppendCall> {
    * The first call's options. Any option that is sent in the request has the same value for all
    * calls of the batch.
    */
-  readonly terms: CallTerms;
+  readonly terms: AppendCallOptions;
   readonly delivery: Delivery;
   name: AppendName;
   /** The batch's number within its producer. Unlike sequences, ordinals have no gaps. */

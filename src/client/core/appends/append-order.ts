@@ -7,7 +7,7 @@
  * two calls wait for each other.
  */
 import { ProglogError } from "../../../common/errors.js";
-import type { FewSet } from "../../../common/few.js";
+import type { SmallSet } from "../../../common/few.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 
 /** A one-time barrier that opens when all appends in front of it have settled. */
@@ -51,10 +51,10 @@ export interface Group {
 export class OpenAppends {
   #first: Group | undefined;
   #last: Group | undefined;
-  readonly #busy: FewSet<OpenAppends> | undefined;
+  readonly #busy: SmallSet<OpenAppends> | undefined;
 
   /** @param busy This object adds itself to that set while it has unsettled appends. */
-  constructor(busy?: FewSet<OpenAppends>) {
+  constructor(busy?: SmallSet<OpenAppends>) {
     this.#busy = busy;
   }
 
@@ -112,7 +112,7 @@ export class AppendOrder {
    */
   #newest: { readonly loop: object; readonly gate: Gate | undefined } | undefined;
 
-  constructor(busy?: FewSet<OpenAppends>) {
+  constructor(busy?: SmallSet<OpenAppends>) {
     this.plain = new OpenAppends(busy);
     this.moving = new OpenAppends(busy);
     this.all = [this.plain, this.moving];
@@ -141,7 +141,7 @@ export class AppendOrder {
  * Delays a call's step (its cursor move or job completion). The returned promise resolves only
  * after all appends that are now in `earlier` have settled.
  */
-export function behind(step: PendingStep, earlier: readonly OpenAppends[]): PendingStep {
+export function afterAppends(step: PendingStep, earlier: readonly OpenAppends[]): PendingStep {
   const gates = earlier.map((appends) => appends.gate()).filter((gate) => gate !== undefined);
   if (gates.length === 0) return step;
   const later = Promise.all(gates.map(async ({ opened }) => opened)).then(async () => step);

@@ -15,17 +15,17 @@ import type { Calls } from "../calls.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import { errorIn } from "../error-context.js";
 import { invalid, notApplied } from "../errors.js";
-import { checkFirst, checkTerms } from "../options/append-options.js";
-import type { AppendCheck, InnerTerms } from "../options/append-options.js";
+import { checkAppendOptions, checkFirst } from "../options/append-options.js";
+import type { AppendCheck, InternalAppendOptions } from "../options/append-options.js";
 import { conditionsOf } from "../options/key-options.js";
 import { noOptions } from "../options/known-options.js";
-import type { AppendCall, BatchReceipt, CallTerms } from "./append-call.js";
+import type { AppendCall, AppendCallOptions, BatchReceipt } from "./append-call.js";
 import { Backlog } from "./backlog.js";
 import type { BacklogLimits, BacklogParts } from "./backlog.js";
 import { Batches } from "./batches.js";
 import type { BatchesParts } from "./batches.js";
-import { namedIn, unsent, unsure } from "./delivery.js";
-import type { Ending } from "./delivery.js";
+import { asUnknownOutcome, namedIn, unsent } from "./delivery.js";
+import type { StopReason } from "./delivery.js";
 import type { OwnOffer } from "./lane.js";
 
 export interface QueueParts<Call>
@@ -55,7 +55,7 @@ export class AppendQueue<Call extends AppendCall> {
   #openCount = 0;
   /** One timer serves the deadlines of all calls. */
   #sweep: { readonly atMs: number; readonly timer: Timer } | undefined;
-  #closed: Ending | undefined;
+  #closed: StopReason | undefined;
 
   constructor(parts: QueueParts<Call>) {
     const { buffer, bufferUnit, encoder, transport } = parts;
@@ -95,7 +95,7 @@ export class AppendQueue<Call extends AppendCall> {
    */
   add<Result>(
     call: Call,
-    options: InnerTerms,
+    options: InternalAppendOptions,
     toResult: (receipt: BatchReceipt) => Result,
     move?: PendingStep,
   ): Promise<Result> {
@@ -103,7 +103,7 @@ export class AppendQueue<Call extends AppendCall> {
     if (this.#closed !== undefined) throw unsent.givenUp(this.#closed);
     if (call.count === 0) throw invalid("A batch must have at least one record.");
     const signal = signalOf(options.signal);
-    if (options !== noOptions) checkTerms(options);
+    if (options !== noOptions) checkAppendOptions(options);
     if (signal?.aborted === true) throw unsent.givenUp({ type: "aborted", reason: signal.reason });
     const mayOffer = move !== undefined && call.fitsSeries;
     call.move = move && lane.behindEarlier(move);
@@ -132,7 +132,7 @@ export class AppendQueue<Call extends AppendCall> {
    *
    * @returns The checks that must pass before the call is sent.
    */
-  #applyOptions(call: Call, options: InnerTerms): AppendCheck[] {
+  #applyOptions(call: Call, options: InternalAppendOptions): AppendCheck[] {
     const { log, seriesTakesConditions, checkConditions } = this.#parts;
     const { move } = call;
     const ifUnchanged = conditionsOf(options.ifUnchanged);
@@ -157,7 +157,10 @@ export class AppendQueue<Call extends AppendCall> {
     return checks;
   }
 
-  #termsOf(options: InnerTerms, ifUnchanged: CallTerms["ifUnchanged"]): CallTerms {
+  #termsOf(
+    options: InternalAppendOptions,
+    ifUnchanged: AppendCallOptions["ifUnchanged"],
+  ): AppendCallOptions {
     const { log, id, sequenceOf } = this.#parts;
     const { expectedOffset, idempotencyKey, timeoutMs } = options;
     const w = options.w === "majority" ? undefined : options.w;
@@ -207,7 +210,7 @@ export class AppendQueue<Call extends AppendCall> {
     } catch (error) {
       // A call that has joined the previous call's batch may already be in flight.
       const refusal = notApplied(error);
-      const result = call.delivery.mayBeApplied ? unsure(refusal) : refusal;
+      const result = call.delivery.mayBeApplied ? asUnknownOutcome(refusal) : refusal;
       // A check is retried until the call's deadline, so a delivery failure here means that the
       // call has timed out. If the program set `timeoutMs` itself, pass `isOwnChoice`, so that the
       // timeout doesn't fail the calls that wait for this one.
@@ -225,7 +228,7 @@ export class AppendQueue<Call extends AppendCall> {
     (call.onSettled ??= []).push(onAbort(signal, abort));
   }
 
-  #giveUp(call: Call, ending: Ending): void {
+  #giveUp(call: Call, ending: StopReason): void {
     const isOwnTimeout = ending.type === "late" && call.terms.timeoutMs !== undefined;
     this.#settle(call, call.delivery.givenUp(ending), isOwnTimeout || ending.type === "aborted");
   }

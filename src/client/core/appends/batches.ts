@@ -17,10 +17,10 @@ import type { LogLookup } from "../log-lookup.js";
 import { Batch } from "./append-call.js";
 import type { AppendCall, BatchReceipt } from "./append-call.js";
 import type { Backlog, BatchLimits } from "./backlog.js";
-import { positionIn, unsent, unsure } from "./delivery.js";
+import { asUnknownOutcome, positionIn, unsent } from "./delivery.js";
 import { fence } from "./fence.js";
 import type { KnownPosition } from "./known-position.js";
-import type { Lane } from "./lane.js";
+import type { CallTracker } from "./lane.js";
 import { ProducerIds } from "./producer-ids.js";
 import { ownError, split } from "./split.js";
 
@@ -42,7 +42,7 @@ export interface BatchesParts {
   /** The producer's id. */
   readonly id: () => string;
   readonly log: LogLookup;
-  readonly lane: Lane;
+  readonly lane: CallTracker;
   readonly position: KnownPosition;
   readonly limits: BatchLimits & { readonly appendsInFlightMax: number };
   readonly transport: AppendTransport;
@@ -353,7 +353,7 @@ export class Batches<Call extends AppendCall> {
           "The cluster forgets appends too quickly to retry this one in order, because its " +
           "deduplication window is full. Use fewer idempotency keys or producers.";
         const error = new ProglogError("overloaded", detail);
-        this.#fail(batch, batch.delivery.mayBeApplied ? unsure(error) : error);
+        this.#fail(batch, batch.delivery.mayBeApplied ? asUnknownOutcome(error) : error);
       } else if (batch === this.#line[0] || lastingCodes.has(result.code)) batch.state = "single";
     }
   }
@@ -382,7 +382,7 @@ export class Batches<Call extends AppendCall> {
     this.lastError = undefined;
     for (const batch of this.#line) if (!batch.delivery.isUnderWay) this.#refuse(batch, error);
     for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog)
-      this.#owner.settle(first, first.delivery.mayBeApplied ? unsure(error) : error);
+      this.#owner.settle(first, first.delivery.mayBeApplied ? asUnknownOutcome(error) : error);
   }
 
   /** Asks the leader to fence a rejected batch's earlier tries, then fails it. Never rejects. */

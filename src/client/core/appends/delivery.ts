@@ -24,7 +24,7 @@ export interface Conditions {
   readonly ifUnchanged?: readonly KeyCondition[] | undefined;
 }
 
-export interface DeliveryTerms {
+export interface DeliveryOptions {
   /**
    * Set for a named append: one with an idempotency key or a sequence that the program chose. The
    * program may repeat such an append in a later call.
@@ -34,12 +34,12 @@ export interface DeliveryTerms {
   readonly parts: readonly Conditions[];
 }
 
-/** Builds `DeliveryTerms.named` for an append to these logs. Names are scoped to their log. */
+/** Builds `DeliveryOptions.named` for an append to these logs. Names are scoped to their log. */
 export function namedIn(
   logs: readonly { readonly name: string }[],
   name: string | undefined,
   outcomes: UnknownOutcomes,
-): DeliveryTerms["named"] {
+): DeliveryOptions["named"] {
   return name === undefined ? name : { names: logs.map((log) => `${log.name} ${name}`), outcomes };
 }
 
@@ -54,7 +54,7 @@ export function namedIn(
 export type Verdict = "retry" | "renumber" | "fence" | ProglogError;
 
 /** Why the client stops waiting for an append. */
-export type Ending =
+export type StopReason =
   | { readonly type: "aborted"; readonly reason: unknown }
   | { readonly type: "closed"; readonly what: "client" | "producer" }
   | {
@@ -68,8 +68,8 @@ export type Ending =
 /** Errors that reject a whole request, even if only one of its calls is at fault. */
 const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
 /**
- * `unsure()` normally changes an error's code to `outcome-unknown`. It keeps these codes, because
- * they are handled by consumers, by workers, and by producers that have an id.
+ * `asUnknownOutcome()` normally changes an error's code to `outcome-unknown`. It keeps these codes,
+ * because they are handled by consumers, by workers, and by producers that have an id.
  */
 const keptCodes: ReadonlySet<string> = new Set([
   "cursor-moved",
@@ -86,12 +86,12 @@ export class Delivery {
    * retires that id, so that it can be fenced without affecting later calls.
    */
   takeName: (() => AppendName) | undefined;
-  readonly #terms: DeliveryTerms;
+  readonly #terms: DeliveryOptions;
   #since = 0;
   #unsureCount = 0;
   #isUnderWay = false;
 
-  constructor(terms: DeliveryTerms) {
+  constructor(terms: DeliveryOptions) {
     this.#terms = terms;
   }
 
@@ -101,7 +101,7 @@ export class Delivery {
 
   /**
    * If this append repeats an earlier call whose outcome is unknown, returns that call's `since`.
-   * Only a named append can be a repeat (see `DeliveryTerms.named`).
+   * Only a named append can be a repeat (see `DeliveryOptions.named`).
    */
   get #earlierSince(): number | undefined {
     const { named } = this.#terms;
@@ -186,7 +186,7 @@ export class Delivery {
     if (error.outcome === "applied") return error;
     if (!this.mayBeApplied || this.#isPermanent(error)) return notApplied(error);
     // Never fence a named append: the program may reuse its idempotency key or sequence.
-    return error.code === "key-changed" && !this.isNamed ? "fence" : unsure(error);
+    return error.code === "key-changed" && !this.isNamed ? "fence" : asUnknownOutcome(error);
   }
 
   /**
@@ -207,7 +207,7 @@ export class Delivery {
    * error has the outcome `unknown`.
    */
   errorAfterFence(error: ProglogError, isFenced: boolean): ProglogError {
-    return isFenced ? error : unsure(error);
+    return isFenced ? error : asUnknownOutcome(error);
   }
 
   /** Records a successful fence: no try was applied, and none ever will be. */
@@ -225,7 +225,7 @@ export class Delivery {
    * Returns the error for a call that ends by abort, timeout or close. The append may still be
    * retried for the other calls in its batch.
    */
-  givenUp(ending: Ending): ProglogError {
+  givenUp(ending: StopReason): ProglogError {
     const last = ending.type === "late" ? ending.last : undefined;
     const cause = ending.type === "aborted" ? ending.reason : last;
     const shown = ending.type === "late" ? (last ?? ending.clientError) : undefined;
@@ -252,7 +252,7 @@ export function positionIn({ code, fields: { position } }: ProglogError): number
 }
 
 /** Converts a rejection to an unknown outcome, because an earlier try may have been applied. */
-export function unsure(cause: ProglogError): ProglogError {
+export function asUnknownOutcome(cause: ProglogError): ProglogError {
   const keepsCode = cause.outcome === "unknown" || keptCodes.has(cause.code);
   if (keepsCode) return withOutcome(cause, "unknown");
   const detail = `An earlier try may have appended the records. ${cause.message}`;
@@ -270,7 +270,7 @@ function isAbove(actual: unknown, expected: number | null | undefined): boolean 
   return typeof actual === "number" && typeof expected === "number" && actual > expected;
 }
 
-function whyOf(ending: Ending): string {
+function whyOf(ending: StopReason): string {
   if (ending.type === "aborted") return "The call was aborted.";
   if (ending.type === "closed") return `The ${ending.what} is closed.`;
   return `The append was not acknowledged in ${Math.round(ending.waitedMs)} ms.`;

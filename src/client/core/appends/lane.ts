@@ -6,10 +6,10 @@
  * Invariant: each `enter` is followed by exactly one `leave`.
  */
 import { ProglogError } from "../../../common/errors.js";
-import type { Turn } from "../cursors/cursor-moves.js";
+import type { QueuedMove } from "../cursors/cursor-moves.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import type { Offer } from "../cursors/offers.js";
-import { behind } from "./append-order.js";
+import { afterAppends } from "./append-order.js";
 import type { AppendOrder, Group } from "./append-order.js";
 import { commitWeight, Workload } from "./workload.js";
 import type { Readiness } from "./workload.js";
@@ -21,10 +21,10 @@ import type { Readiness } from "./workload.js";
  * - `update`: the appends that `update()` makes with `after`. They don't wait for earlier appends,
  *   because `update()` has already waited for its turn.
  */
-export type LaneRole = "ordered" | "apart" | "update";
+export type TrackerRole = "ordered" | "apart" | "update";
 
-export interface LaneParts {
-  readonly role: LaneRole;
+export interface CallTrackerParts {
+  readonly role: TrackerRole;
   readonly order: AppendOrder;
   readonly readiness: Readiness;
   /** A workload that several producers share. Each call adds the buffer space that it uses. */
@@ -32,7 +32,7 @@ export interface LaneParts {
 }
 
 /** The fields of an `AppendCall` that a lane reads. */
-interface LaneCall {
+interface TrackedCall {
   readonly isAlone: boolean;
   readonly fitsSeries: boolean;
   readonly terms: { readonly w?: number | string | undefined };
@@ -46,25 +46,25 @@ export type OwnOffer = Omit<Offer, "producer" | "share" | "gates">;
  * Records what `enter` counted for a call, so that `leave` can undo it. Consecutive calls with the
  * same values share one object.
  */
-export interface Place {
+export interface Registration {
   readonly weight: number;
   readonly amount: number;
   readonly group: Group | undefined;
   readonly loop: Workload | undefined;
 }
 
-export class Lane {
+export class CallTracker {
   readonly readiness: Readiness;
-  readonly #parts: LaneParts;
+  readonly #parts: CallTrackerParts;
   readonly #workload = new Workload();
   /**
    * The previous call's write concern or cursor turn. `#sharesCommit` uses it to predict whether
    * the next call can be committed together with that call. Undefined if no call can be.
    */
-  #lastKind: string | Turn | undefined;
-  #lastPlace: Place | undefined;
+  #lastKind: string | QueuedMove | undefined;
+  #lastPlace: Registration | undefined;
 
-  constructor(parts: LaneParts) {
+  constructor(parts: CallTrackerParts) {
     this.#parts = parts;
     this.readiness = parts.readiness;
   }
@@ -81,7 +81,10 @@ export class Lane {
   behindEarlier(step: PendingStep): PendingStep {
     const { role, order } = this.#parts;
     if (role === "update") return step;
-    return behind(step, role === "ordered" && step.turn !== undefined ? [order.plain] : order.all);
+    return afterAppends(
+      step,
+      role === "ordered" && step.turn !== undefined ? [order.plain] : order.all,
+    );
   }
 
   /**
@@ -92,10 +95,10 @@ export class Lane {
    * @param offer Lets the call be sent together with other calls of its consumer.
    */
   enter(
-    call: LaneCall,
+    call: TrackedCall,
     size: { readonly share: number; readonly amount: number },
     offer?: OwnOffer,
-  ): Place {
+  ): Registration {
     const { role, order, shared } = this.#parts;
     const { move } = call;
     const turn = role === "ordered" ? move?.turn : undefined;
@@ -122,7 +125,7 @@ export class Lane {
       : (this.#lastPlace = { weight, amount, group, loop });
   }
 
-  #sharesCommit({ isAlone, fitsSeries, move, terms: { w = "majority" } }: LaneCall): boolean {
+  #sharesCommit({ isAlone, fitsSeries, move, terms: { w = "majority" } }: TrackedCall): boolean {
     const before = this.#lastKind;
     const joining = move === undefined ? String(w) : move.turn;
     const kind = (this.#lastKind = fitsSeries ? "majority" : isAlone ? undefined : joining);
@@ -137,7 +140,7 @@ export class Lane {
    * @param result The receipt or error. Undefined if the call was ended by its own `signal` or
    *   `timeoutMs`.
    */
-  leave({ weight, amount, group, loop }: Place, result: unknown): void {
+  leave({ weight, amount, group, loop }: Registration, result: unknown): void {
     const { order, shared } = this.#parts;
     this.#workload.remove(weight);
     loop?.remove(weight);

@@ -1,5 +1,5 @@
 /**
- * Remembers a client's named appends (see `DeliveryTerms.named`) that failed with an unknown
+ * Remembers a client's named appends (see `DeliveryOptions.named`) that failed with an unknown
  * outcome. If the program repeats one, the repeat reuses the first call's `since`. So a cluster
  * that may have forgotten the first call refuses the repeat, instead of appending it twice.
  */

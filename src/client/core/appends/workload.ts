@@ -7,7 +7,7 @@
  * Invariant: a full workload blocks only `ready()`, never an append.
  */
 import { onAbort, signalOf } from "../../../common/abort.js";
-import { FewSet } from "../../../common/few.js";
+import { SmallSet } from "../../../common/few.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 
 /** The weight of a call that needs a Raft commit of its own. The lightest call weighs 1. */
@@ -22,7 +22,7 @@ export interface ReadyOptions {
 }
 
 /** A limited capacity that `ready()` can wait for: a workload or the buffer. */
-interface Room {
+interface Capacity {
   readonly isFull: boolean;
   /** Calls `wake` once, when capacity is free. Returns a function that unregisters it. */
   onRoom(wake: () => void): () => void;
@@ -32,11 +32,11 @@ interface Room {
  * The total weight of unsettled calls that queue behind each other, such as the calls of one
  * producer or of one consumer.
  */
-export class Workload implements Room {
+export class Workload implements Capacity {
   readonly #limit: number;
   #weight = 0;
   /** The logs and producers that have added calls since the workload was last empty. */
-  readonly #users = new FewSet<Readiness>();
+  readonly #users = new SmallSet<Readiness>();
   readonly #wakes = new Set<() => void>();
 
   constructor(limit = fullWeight) {
@@ -86,7 +86,7 @@ export class Workload implements Room {
 
 /** The state behind the `ready()` of one log or producer: the workloads that it waits for. */
 export class Readiness {
-  readonly workloads = new FewSet<Workload>();
+  readonly workloads = new SmallSet<Workload>();
 
   get isFull(): boolean {
     for (const { isFull } of this.workloads) if (isFull) return true;
@@ -102,7 +102,7 @@ export class Readiness {
   async wait(
     calls: { attend(work: Promise<unknown>): Promise<unknown> },
     options: ReadyOptions,
-    buffer?: Room,
+    buffer?: Capacity,
   ): Promise<void> {
     refuseUnknownOptions(options, ["signal"]);
     const signal = signalOf(options.signal);
@@ -113,7 +113,7 @@ export class Readiness {
   }
 }
 
-async function roomIn(room: Room, signal: AbortSignal | undefined): Promise<void> {
+async function roomIn(room: Capacity, signal: AbortSignal | undefined): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     const forget = room.onRoom(() => {
       unlisten?.();

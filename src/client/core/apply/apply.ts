@@ -14,9 +14,9 @@ import { refuseDangers } from "./differences.js";
 import { Planner } from "./planner.js";
 import { readSpec } from "./read-spec.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "./spec.js";
-import { Stored } from "./stored.js";
-import { survey } from "./survey.js";
-import { carryOut } from "./writes.js";
+import { ClusterReader } from "./stored.js";
+import { scanLogs } from "./survey.js";
+import { executePlan } from "./writes.js";
 import type { Supervisor } from "./writes.js";
 
 /** @param onLog Is called for each log that is created. */
@@ -32,16 +32,16 @@ export async function applySpec(
   if ([dryRun, force, prune].some((option) => typeof option !== "boolean"))
     throw invalid("Options dryRun, force and prune must be true or false.");
   if (prune) warnOfUndefined(calls, "prune", options);
-  const stored = new Stored(calls, limits);
+  const stored = new ClusterReader(calls, limits);
   const warn =
     supervisor?.warn ?? ((message: string, key?: string) => warnOnce(calls, message, key));
-  const logs = await beforeChange(survey(readSpec(spec, prune), { stored, prune, warn }));
+  const logs = await beforeChange(scanLogs(readSpec(spec, prune), { stored, prune, warn }));
   const steps = await beforeChange(new Planner({ stored, dryRun, force, prune, onLog }).plan(logs));
   const changes = steps.flatMap(({ change }) => change ?? []);
   const [conflict] = await beforeChange(conflictsOf(stored, changes));
   if (conflict !== undefined) throw invalid(conflict);
   if (dryRun) return changes;
   if (!force) refuseDangers(changes);
-  await carryOut(steps, supervisor);
+  await executePlan(steps, supervisor);
   return changes;
 }

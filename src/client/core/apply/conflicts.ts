@@ -4,11 +4,11 @@
  */
 import { topicOf } from "../../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
-import { fewAtOnce } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/few-at-once.js";
 import { newValues } from "./differences.js";
-import { placeOf } from "./spec.js";
+import { specPathOf } from "./spec.js";
 import type { SpecChange, Subject } from "./spec.js";
-import type { Stored } from "./stored.js";
+import type { ClusterReader } from "./stored.js";
 
 /** Says that the log `events` gets the events of the queues of `log`. */
 interface Link {
@@ -54,7 +54,7 @@ export class EventLinks {
 
 /** @returns A message for each queue that wouldn't fit. */
 export async function conflictsOf(
-  stored: Pick<Stored, "log" | "logs" | "queues">,
+  stored: Pick<ClusterReader, "log" | "logs" | "queues">,
   changes: readonly SpecChange[],
 ): Promise<string[]> {
   const planned = new Map(changes.map((change) => [keyOf(change), newValues(change)]));
@@ -80,7 +80,7 @@ export async function conflictsOf(
     const reason = "Once a log has stored job events, this applies even after they are turned off";
     return links.conflictWith(queue) ?? (lasting && `${lasting}. ${reason}`);
   };
-  const conflicts = await fewAtOnce(queues, async (queue) => {
+  const conflicts = await mapConcurrent(queues, async (queue) => {
     const { log, name, events } = queue;
     const change = planned.get(keyOf({ log, queue: name }));
     // A queue may outlive the log of its events, and that mustn't block other changes.
@@ -88,7 +88,7 @@ export async function conflictsOf(
     const conflict =
       (change || isNarrowed(log) ? logConflict(queue, await settingsOf(log)) : undefined) ??
       (hasNewEvents ? await eventsConflict(queue, events) : undefined);
-    return conflict === undefined ? [] : `${placeOf({ log, queue: name })}: ${conflict}.`;
+    return conflict === undefined ? [] : `${specPathOf({ log, queue: name })}: ${conflict}.`;
   });
   return conflicts.flat();
 }

@@ -11,7 +11,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { defaultLogName } from "../log-lookup.js";
 import type { WantedQueue } from "./read-spec.js";
 import { defined, ruleIn } from "./schedule-fields.js";
-import { placeOf } from "./spec.js";
+import { specPathOf } from "./spec.js";
 import type { ScheduleSpec, SpecChange } from "./spec.js";
 
 export type Difference = Pick<SpecChange, "action" | "fields" | "danger">;
@@ -119,7 +119,7 @@ function deletionOf(old: readonly [string, unknown][]): Difference {
 export function refuseDangers(changes: readonly (Difference | SpecChange)[]): void {
   const dangers = changes.flatMap((one) => {
     if (one.danger === undefined) return [];
-    return "log" in one ? `${placeOf(one)}: ${one.danger}` : one.danger;
+    return "log" in one ? `${specPathOf(one)}: ${one.danger}` : one.danger;
   });
   if (dangers.length === 0) return;
   const moreCount = dangers.splice(shownDangersMax).length;

@@ -10,7 +10,7 @@ import type { LogDescription, LogSettings } from "../../../common/api/log-descri
 import type { InQueue, QueueStatus } from "../../../common/api/queues.js";
 import type { Schedule } from "../../../common/api/schedules.js";
 import { ProglogError } from "../../../common/errors.js";
-import { fewAtOnce } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/few-at-once.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
 import { EventLinks } from "./conflicts.js";
 import {
@@ -23,7 +23,7 @@ import {
   scheduleDeletion,
   scheduleDifference,
 } from "./differences.js";
-import { checkAt, placed } from "./read-spec.js";
+import { checkAt, withSpecPath } from "./read-spec.js";
 import type { WantedQueue } from "./read-spec.js";
 import {
   bytesOf,
@@ -33,18 +33,18 @@ import {
   withDefaults,
 } from "./schedule-fields.js";
 import type { WantedSchedule } from "./schedule-fields.js";
-import { placeOf } from "./spec.js";
+import { specPathOf } from "./spec.js";
 import { isDenied, unless } from "./stored.js";
-import type { Stored } from "./stored.js";
+import type { ClusterReader } from "./stored.js";
 import { unlisted } from "./survey.js";
-import type { Surveyed } from "./survey.js";
+import type { ScannedLog } from "./survey.js";
 import type { Step } from "./writes.js";
 
 /** No log has this id. */
 const noLogId = 2 ** 32 - 1;
 
 interface PlannerParts {
-  readonly stored: Stored;
+  readonly stored: ClusterReader;
   readonly dryRun: boolean;
   readonly force: boolean;
   readonly prune: boolean;
@@ -62,7 +62,7 @@ export class Planner {
   }
 
   /** @returns The steps in the order of the description. @throws ProglogError */
-  async plan(logs: readonly Surveyed[]): Promise<Step[]> {
+  async plan(logs: readonly ScannedLog[]): Promise<Step[]> {
     const tasks: (() => Step | undefined | Promise<Step | undefined>)[] = [];
     for (const found of logs) {
       const { queues, schedules } = found.wanted;
@@ -81,16 +81,18 @@ export class Planner {
       for (const kind of ["queues", "schedules"] as const)
         tasks.push(() => this.#check(found, kind));
     }
-    return (await fewAtOnce(tasks, async (task) => task())).filter((step) => step !== undefined);
+    return (await mapConcurrent(tasks, async (task) => task())).filter(
+      (step) => step !== undefined,
+    );
   }
 
-  #log({ log, old, wanted }: Surveyed): Step | undefined {
+  #log({ log, old, wanted }: ScannedLog): Step | undefined {
     const difference = logDifference(old, wanted.settings);
     if (difference === undefined) return undefined;
     const [subject, change] = [{ log }, { log, ...difference }];
     if (topicOf(log) !== log) {
       const remedy = old ? "Put these settings on" : "First use a Kafka client to create";
-      throw invalid(`${placeOf(subject)} is a partition. ${remedy} the topic ${topicOf(log)}.`);
+      throw invalid(`${specPathOf(subject)} is a partition. ${remedy} the topic ${topicOf(log)}.`);
     }
     if (old === undefined)
       return { subject, change, writes: { logs: async () => this.#create(log, wanted.settings) } };
@@ -120,7 +122,7 @@ export class Planner {
     await stored.ask("putLog", { log, settings });
   }
 
-  #queue(found: Surveyed, name: string, wanted: WantedQueue): Step | undefined {
+  #queue(found: ScannedLog, name: string, wanted: WantedQueue): Step | undefined {
     const { stored, prune } = this.#parts;
     const { log, old: ofLog } = found;
     const [subject, old] = [{ log, queue: name }, found.queues.get(name)];
@@ -144,7 +146,7 @@ export class Planner {
     }
     const end = ofLog?.endOffset ?? 0;
     if (typeof newFrom === "number" && newFrom > end)
-      throw invalid(`${placeOf(subject)}: from is beyond the end of the log, which is ${end}.`);
+      throw invalid(`${specPathOf(subject)}: from is beyond the end of the log, which is ${end}.`);
     const hasNewEvents = typeof settings["events"] === "string";
     const writes = hasNewEvents ? { ...this.#release(queue, old), events: put } : { queues: put };
     return { subject, change: { ...subject, ...difference }, writes };
@@ -159,7 +161,7 @@ export class Planner {
     };
   }
 
-  #unlistedQueue({ log, old: ofLog }: Surveyed, old: QueueStatus): Step {
+  #unlistedQueue({ log, old: ofLog }: ScannedLog, old: QueueStatus): Step {
     const { stored, force } = this.#parts;
     const subject = { log, queue: old.name };
     const queue = { log, logId: ofLog?.id, name: old.name, id: old.id };
@@ -176,7 +178,7 @@ export class Planner {
   }
 
   async #schedule(
-    found: Surveyed,
+    found: ScannedLog,
     name: string,
     wanted: WantedSchedule,
   ): Promise<Step | undefined> {
@@ -185,7 +187,7 @@ export class Planner {
     const subject = { log, schedule: name };
     const old = found.schedules.has(name) ? await stored.schedule(log, name) : undefined;
     const kept = prune && old !== undefined ? withDefaults(name, old, wanted) : old;
-    const next = checkAt(placeOf(subject), () => merged(name, kept, wanted));
+    const next = checkAt(specPathOf(subject), () => merged(name, kept, wanted));
     const difference = scheduleDifference(
       old && scheduleFields(name, old),
       scheduleFields(name, next),
@@ -200,7 +202,7 @@ export class Planner {
     this.#checks.set(key, check);
     await check.catch((error: unknown) => {
       if (!hasCode(error, "unknown-log") && !(dryRun && isDenied(error)))
-        throw placed(placeOf(subject), error);
+        throw withSpecPath(specPathOf(subject), error);
     });
     const schedules = async (): Promise<void> => {
       if (hasRules(wanted)) await beforeChange(stored.ask("checkJobOptions", { log }));
@@ -210,7 +212,10 @@ export class Planner {
   }
 
   /** Two descriptions can delete each other's names. Whichever deletes last notices it here. */
-  #check({ log, old, wanted, ...found }: Surveyed, kind: "queues" | "schedules"): Step | undefined {
+  #check(
+    { log, old, wanted, ...found }: ScannedLog,
+    kind: "queues" | "schedules",
+  ): Step | undefined {
     const names = [...(wanted[kind]?.keys() ?? [])];
     const hasDeletions = unlisted<unknown>(found[kind], wanted[kind]).length > 0;
     if (old === undefined || names.length === 0 || !hasDeletions) return undefined;
@@ -224,7 +229,7 @@ export class Planner {
     return { subject: { log }, change: undefined, writes: { checks } };
   }
 
-  #unlistedSchedule({ log, old: ofLog }: Surveyed, old: Schedule): Step {
+  #unlistedSchedule({ log, old: ofLog }: ScannedLog, old: Schedule): Step {
     const subject = { log, schedule: old.name };
     const request = { log, logId: ofLog?.id, name: old.name };
     const unlistedSchedules = async (): Promise<unknown> =>

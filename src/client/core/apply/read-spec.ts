@@ -9,7 +9,7 @@ import type { LogSettings } from "../../../common/api/log-description.js";
 import { settingNames, wrongSetting } from "../../../common/api/log-settings.js";
 import type { PutQueueRequest } from "../../../common/api/queues.js";
 import { ProglogError } from "../../../common/errors.js";
-import { shownValue } from "../../../common/shown-value.js";
+import { formatValue } from "../../../common/shown-value.js";
 import { parseDuration } from "../../../common/text/duration.js";
 import { parseSize } from "../../../common/text/size.js";
 import { invalid } from "../errors.js";
@@ -71,7 +71,7 @@ function refuseUndefined(log: object, place: string): void {
 }
 
 /** Puts a place before the message of one of our errors. */
-export function placed(place: string, cause: unknown): unknown {
+export function withSpecPath(place: string, cause: unknown): unknown {
   if (!(cause instanceof ProglogError)) return cause;
   const { code, message, outcome, retryable, fields } = cause;
   const detail = `${place}: ${message.replace(/^Option /, "")}`;
@@ -83,7 +83,7 @@ export function checkAt<T>(place: string, check: () => T): T {
   try {
     return check();
   } catch (error) {
-    throw placed(place, error);
+    throw withSpecPath(place, error);
   }
 }
 
@@ -142,7 +142,7 @@ function byName<T>(
     if (place === "logs" ? isLogName(name) : namePattern.test(name))
       return [name, read(one, `${place}.${name}`)] as const;
     const rule = "A name has 1 to 249 letters, digits, dots, hyphens and _.";
-    throw invalid(`${place} can't have the name ${shownValue(name)}. ${rule}`);
+    throw invalid(`${place} can't have the name ${formatValue(name)}. ${rule}`);
   });
   return new Map(entries);
 }
@@ -158,7 +158,7 @@ function fieldsOf(given: unknown, place: string, known: readonly string[]): Fiel
     const number = /^\d{1,15}$/.test(value) ? Number(value) : parse(value);
     if (number !== undefined) return [name, number] as const;
     const examples = unit === "size" ? "64MiB or 10GiB" : "500ms, 1h30m or 7d";
-    throw invalid(`${own} can't be ${shownValue(value)}. Use a ${unit} such as ${examples}.`);
+    throw invalid(`${own} can't be ${formatValue(value)}. Use a ${unit} such as ${examples}.`);
   });
   return Object.fromEntries(entries);
 }

@@ -70,7 +70,7 @@ export interface SpecChange {
 export type Subject = Pick<SpecChange, "log" | "queue" | "schedule">;
 
 /** Where something stands in a description, such as `logs.mails.queues.senders`. */
-export function placeOf({ log, queue, schedule }: Subject): string {
+export function specPathOf({ log, queue, schedule }: Subject): string {
   if (queue !== undefined) return `logs.${log}.queues.${queue}`;
   return schedule === undefined ? `logs.${log}` : `logs.${log}.schedules.${schedule}`;
 }

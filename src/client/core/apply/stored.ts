@@ -12,7 +12,7 @@ import type { CallOptions, Calls, ClientName } from "../calls.js";
 import { hasCode } from "../errors.js";
 import type { WholeSchedule } from "./schedule-fields.js";
 
-export class Stored {
+export class ClusterReader {
   readonly #calls: Calls;
   readonly #options: CallOptions;
   readonly #logs = new Map<string, LogDescription | undefined>();

@@ -7,16 +7,16 @@
 import type { LogDescription } from "../../../common/api/log-description.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
 import type { Schedule } from "../../../common/api/schedules.js";
-import { fewAtOnce } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/few-at-once.js";
 import { hasCode } from "../errors.js";
-import { placed } from "./read-spec.js";
+import { withSpecPath } from "./read-spec.js";
 import type { WantedLog } from "./read-spec.js";
-import { placeOf } from "./spec.js";
+import { specPathOf } from "./spec.js";
 import { byLog, isDenied } from "./stored.js";
-import type { Stored } from "./stored.js";
+import type { ClusterReader } from "./stored.js";
 
 /** A described log, and what the cluster has of it. */
-export interface Surveyed {
+export interface ScannedLog {
   readonly log: string;
   readonly wanted: WantedLog;
   readonly old: LogDescription | undefined;
@@ -25,8 +25,8 @@ export interface Surveyed {
   readonly schedules: ReadonlyMap<string, Schedule>;
 }
 
-interface SurveyParts {
-  readonly stored: Stored;
+interface ScanParts {
+  readonly stored: ClusterReader;
   readonly prune: boolean;
   /** Warnings with the same key count as repeats. */
   readonly warn: (message: string, key?: string) => void;
@@ -39,13 +39,13 @@ const queueListsMax = 32;
 const shownNamesMax = 5;
 
 /** @throws ProglogError */
-export async function survey(
+export async function scanLogs(
   described: ReadonlyMap<string, WantedLog>,
-  { stored, prune, warn }: SurveyParts,
-): Promise<Surveyed[]> {
-  const logs = await fewAtOnce([...described], async ([log, wanted]) => {
+  { stored, prune, warn }: ScanParts,
+): Promise<ScannedLog[]> {
+  const logs = await mapConcurrent([...described], async ([log, wanted]) => {
     const old = await stored.log(log).catch((error: unknown) => {
-      throw placed(placeOf({ log }), error);
+      throw withSpecPath(specPathOf({ log }), error);
     });
     return { log, wanted, old };
   });
@@ -54,7 +54,7 @@ export async function survey(
     logs.length <= queueListsMax
       ? stored.queues(log)
       : ((await (all ??= stored.queues().then(byLog))).get(log.name) ?? []);
-  const surveyed = await fewAtOnce(logs, async ({ log, wanted, old }) => {
+  const surveyed = await mapConcurrent(logs, async ({ log, wanted, old }) => {
     const list = async <Item extends { readonly name: string }>(
       kind: Kind,
       read: (log: LogDescription) => Promise<Item[]>,
@@ -64,7 +64,7 @@ export async function survey(
         const isTooOld = hasCode(error, "unsafe-change") || hasCode(error, "not-found");
         const canSkip =
           (wanted[kind]?.size ?? 0) === 0 && (isTooOld || (!prune && isDenied(error)));
-        if (!canSkip) throw placed(placeOf({ log }), error);
+        if (!canSkip) throw withSpecPath(specPathOf({ log }), error);
         if (prune) warn(`A server is too old to list ${kind}, so those of ${log} aren't pruned.`);
         return [];
       });
@@ -89,14 +89,14 @@ export function unlisted<Item>(
   return [...found].filter(([name]) => wanted?.has(name) !== true).map(([, item]) => item);
 }
 
-function workerWarnings({ log, wanted, queues }: Surveyed): string[] {
+function workerWarnings({ log, wanted, queues }: ScannedLog): string[] {
   const risk = "If one restarts after pruning, it creates the queue again and can rerun old jobs.";
   return unlisted(queues, wanted.queues)
     .filter(({ workers }) => workers.length > 0)
-    .map(({ name }) => `${placeOf({ log, queue: name })} still has workers. ${risk}`);
+    .map(({ name }) => `${specPathOf({ log, queue: name })} still has workers. ${risk}`);
 }
 
-function unlistedWarning({ log, wanted, ...found }: Surveyed): string[] {
+function unlistedWarning({ log, wanted, ...found }: ScannedLog): string[] {
   const parts = (["queues", "schedules"] as const).flatMap((kind) => {
     const others = unlisted<QueueStatus | Schedule>(found[kind], wanted[kind]);
     if (others.length === 0) return [];

@@ -4,9 +4,9 @@
  * Invariant: after a failure, no further write starts, and those under way are waited for.
  */
 import { ProglogError } from "../../../common/errors.js";
-import { fewAtOnce } from "../../../common/few-at-once.js";
-import { placed } from "./read-spec.js";
-import { placeOf } from "./spec.js";
+import { mapConcurrent } from "../../../common/few-at-once.js";
+import { withSpecPath } from "./read-spec.js";
+import { specPathOf } from "./spec.js";
 import type { SpecChange, Subject } from "./spec.js";
 
 /**
@@ -49,7 +49,7 @@ export interface Supervisor {
 }
 
 /** @throws ProglogError of the first write that fails; a signal's reason. */
-export async function carryOut(steps: readonly Step[], supervisor?: Supervisor): Promise<void> {
+export async function executePlan(steps: readonly Step[], supervisor?: Supervisor): Promise<void> {
   const runs = steps.map((step) => ({
     ...step,
     leftCount: Object.keys(step.writes).length,
@@ -68,12 +68,12 @@ export async function carryOut(steps: readonly Step[], supervisor?: Supervisor):
         run.leftCount -= 1;
         run.isTouched = true;
       } catch (error) {
-        errors.push(placed(placeOf(run.subject), error));
+        errors.push(withSpecPath(specPathOf(run.subject), error));
         run.isTouched ||= !isRefusal(error);
       }
     };
     const due = runs.filter(({ writes }) => phase in writes);
-    await fewAtOnce(due, write, phase === "events" ? eventCallsMax : undefined);
+    await mapConcurrent(due, write, phase === "events" ? eventCallsMax : undefined);
   }
   if (errors.length === 0) return;
   const changesOf = (some: readonly Step[]) => some.flatMap(({ change }) => change ?? []);

@@ -15,9 +15,9 @@ import { assert, present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import { Semaphore } from "../../../common/semaphore.js";
 import type { TraceSource } from "../active-trace.js";
-import { behind } from "../appends/append-order.js";
+import { afterAppends } from "../appends/append-order.js";
 import { Delivery, namedIn, unsent } from "../appends/delivery.js";
-import type { Ending, Verdict } from "../appends/delivery.js";
+import type { StopReason, Verdict } from "../appends/delivery.js";
 import { fence } from "../appends/fence.js";
 import type { KnownPosition } from "../appends/known-position.js";
 import { commitWeight, fullWeight, Workload } from "../appends/workload.js";
@@ -29,8 +29,8 @@ import { errorIn } from "../error-context.js";
 import { notApplied } from "../errors.js";
 import type { Markable } from "../keys/markers.js";
 import { LogLookup } from "../log-lookup.js";
-import { checkTerms, fieldOf } from "../options/append-options.js";
-import type { AfterLoop, AfterStep, AppendTerms } from "../options/append-options.js";
+import { checkAppendOptions, fieldOf } from "../options/append-options.js";
+import type { AfterLoop, AfterStep, BaseAppendOptions } from "../options/append-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 import { copiesMs } from "../producer-pool.js";
@@ -43,9 +43,12 @@ import type { CheckedPart, Encode } from "./parts.js";
 const optionNames = ["after", "idempotencyKey", "timeoutMs", "signal"] as const;
 
 /** Options of `produceAtomic`. `CursorItem` is a record from a consumer with a cursor. */
-export type AtomicTerms<CursorItem> = Pick<AppendTerms<CursorItem>, (typeof optionNames)[number]>;
+export type BaseAtomicOptions<CursorItem> = Pick<
+  BaseAppendOptions<CursorItem>,
+  (typeof optionNames)[number]
+>;
 
-type Options = AtomicTerms<{ readonly offset: number }>;
+type Options = BaseAtomicOptions<{ readonly offset: number }>;
 
 /** The transport of atomic appends, which the gRPC and HTTP clients each implement. */
 export interface AtomicWire<Records> {
@@ -133,13 +136,13 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     // Validate inside this callback, so that bad input keeps the cursor from passing `after`.
     const send = async (move?: PendingStep): Promise<AtomicReceipt> => {
       refuseUnknownOptions(options, optionNames);
-      checkTerms(options);
+      checkAppendOptions(options);
       warnOfUndefined(calls, "append", options);
       parts = checkParts(given, calls, this.wire.encode);
       warnOfStrayWrite(calls, "append", parts[0]?.lookup.context);
       const step =
         move &&
-        behind(
+        afterAppends(
           move,
           parts.flatMap(({ lookup }) => lookup.order.all),
         );
@@ -204,7 +207,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     };
     const { share, result } = offer(sending, call, move);
     const leave = this.#admit(sending, move, share);
-    const givenUp = (ending: Ending): ProglogError => {
+    const givenUp = (ending: StopReason): ProglogError => {
       call.isSettled = true;
       return (call.delivery === unsent ? delivery : call.delivery).givenUp(ending);
     };

@@ -17,7 +17,7 @@ import { invalid } from "../errors.js";
 import { LogBase, partsOf } from "../log-base.js";
 import type { LogLookup } from "../log-lookup.js";
 import { checkInteger } from "../options/append-options.js";
-import type { AppendTerms } from "../options/append-options.js";
+import type { BaseAppendOptions } from "../options/append-options.js";
 import { conditionsOf } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { inputOf, warnOfLoss } from "../options/record-input.js";
@@ -37,7 +37,7 @@ export interface BatchLog {
  * docs/guide/atomic-appends.md.
  */
 export interface AtomicPart<Log extends BatchLog = BatchLog>
-  extends Delay, Pick<AppendTerms<never>, "expectedOffset" | "ifUnchanged"> {
+  extends Delay, Pick<BaseAppendOptions<never>, "expectedOffset" | "ifUnchanged"> {
   /**
    * The log to append to, from `log(name)` of the same client. Pass the client itself for the
    * default log. A log can appear in only one part.

@@ -11,21 +11,21 @@ import type {
   CursorMove,
   CursorRequest,
 } from "../../../common/api/log-description.js";
-import { Breaks } from "../../../common/callbacks.js";
+import { EventLoopYielder } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { errorIn, refusalIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
-import { checkMark, isReplaced, restoreMsMin } from "../loops/bookmark.js";
-import type { Mark } from "../loops/bookmark.js";
+import { checkFingerprint, isReplaced, restoreMsMin } from "../loops/bookmark.js";
+import type { Fingerprint } from "../loops/bookmark.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, notApplied, trimmedTo } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { AfterLoop } from "../options/append-options.js";
-import { isPassing } from "../queues/worker-calls.js";
+import { isTransient } from "../queues/worker-calls.js";
 import type { Deadline } from "../retries.js";
 import { CursorMoves } from "./cursor-moves.js";
-import type { Stretch } from "./cursor-moves.js";
+import type { OffsetRange } from "./cursor-moves.js";
 import { SharedMoves } from "./shared-moves.js";
 
 export interface CursorParts {
@@ -38,10 +38,10 @@ export interface CursorParts {
   /** Returns the offset at which a missing cursor is created. Default: the start of the log. */
   readonly findStart?: ((limits: Deadline) => Promise<number>) | undefined;
   /** Reads a record of the log, with retries. */
-  readonly read: (offset: number, limits: Deadline) => Promise<Mark>;
+  readonly read: (offset: number, limits: Deadline) => Promise<Fingerprint>;
 }
 
-export interface LoopTerms {
+export interface CursorLoopOptions {
   readonly exclusive: boolean;
   readonly signal: AbortSignal;
   /** How long to wait while no node can answer. */
@@ -107,7 +107,7 @@ export class CursorLoop {
   /** The offset at which this consumer has placed its new cursor. */
   #createdAt = 0;
   /** The last record that the program got. */
-  #newest: Mark | undefined;
+  #newest: Fingerprint | undefined;
   /**
    * When the consumer last verified that the log hadn't been replaced, for example by a restore.
    */
@@ -150,15 +150,15 @@ export class CursorLoop {
   }
 
   /** Yields records or batches, starting at the cursor. Calls `close` when the iteration ends. */
-  async *records<Item extends Mark | Mark[]>(
-    { exclusive, signal, patienceMs }: LoopTerms,
+  async *records<Item extends Fingerprint | Fingerprint[]>(
+    { exclusive, signal, patienceMs }: CursorLoopOptions,
     read: (from: number) => AsyncIterable<Item>,
   ): AsyncGenerator<Item, void, undefined> {
     const limits = (): Deadline => ({
       signal,
       deadlineMs: this.#calls.parts.clock.now() + patienceMs,
     });
-    const breaks = new Breaks(this.#calls.parts.clock);
+    const breaks = new EventLoopYielder(this.#calls.parts.clock);
     try {
       const opened = exclusive ? this.claim(signal, patienceMs) : this.open(limits());
       await this.#log.watch(opened, { signal }, this.context);
@@ -189,7 +189,7 @@ export class CursorLoop {
     }
   }
 
-  #give(item: Mark | Mark[]): void {
+  #give(item: Fingerprint | Fingerprint[]): void {
     if (Array.isArray(item)) {
       for (const record of item) this.#give(record);
       return;
@@ -407,12 +407,12 @@ export class CursorLoop {
     const newest = this.#newest;
     if (newest === undefined || this.#epoch > 0 || nowMs - this.#logVerifiedMs < restoreMsMin)
       return;
-    const read = async (offset: number): Promise<Mark> => this.#parts.read(offset, limits);
-    await beforeChange(checkMark(newest, read));
+    const read = async (offset: number): Promise<Fingerprint> => this.#parts.read(offset, limits);
+    await beforeChange(checkFingerprint(newest, read));
     this.#logVerifiedMs = nowMs;
   }
 
-  async #put({ from, to }: Stretch, limits: Deadline): Promise<CursorDescription> {
+  async #put({ from, to }: OffsetRange, limits: Deadline): Promise<CursorDescription> {
     await this.#checkLog(limits);
     // A cursor's id also identifies its log.
     const which = this.#id === undefined ? { logId: this.#log.id } : { id: this.#id };
@@ -441,11 +441,11 @@ export class CursorLoop {
     return this.#calls.ask("changeCursor", request, limits, { repeat: "safe" });
   }
 
-  async #move(move: Stretch, timeoutMs?: number): Promise<void> {
+  async #move(move: OffsetRange, timeoutMs?: number): Promise<void> {
     await this.#calls.within({ timeoutMs }, (limits) => this.#put(move, limits));
   }
 
-  async #commit(move: Stretch): Promise<void> {
+  async #commit(move: OffsetRange): Promise<void> {
     try {
       await this.#move(move);
     } catch (error) {
@@ -476,7 +476,7 @@ export class CursorLoop {
       );
     }
     let isSent = false;
-    const moveOf = async (stretch: Promise<Stretch>): Promise<CursorMove> => {
+    const moveOf = async (stretch: Promise<OffsetRange>): Promise<CursorMove> => {
       const move = await this.#moveOf(await stretch);
       isSent = true;
       return move;
@@ -495,7 +495,7 @@ export class CursorLoop {
     });
   }
 
-  async #moveOf({ from, to }: Stretch): Promise<CursorMove> {
+  async #moveOf({ from, to }: OffsetRange): Promise<CursorMove> {
     const epoch = await this.#calls.within({}, async (limits) => {
       await this.#checkLog(limits);
       return this.#epochNow(limits);
@@ -547,7 +547,7 @@ export class CursorLoop {
     try {
       await this.#calls.within({ timeoutMs: ownChangeMs }, async (one) => this.#sendRelease(one));
     } catch (error) {
-      if (!isPassing(error) || this.#calls.isClosed || triesLeft === 1) return;
+      if (!isTransient(error) || this.#calls.isClosed || triesLeft === 1) return;
       const again = (): void => void this.#tryRelease(triesLeft - 1);
       this.#calls.parts.clock.setTimer(lateRelease.pauseMs, again).unref?.();
     }

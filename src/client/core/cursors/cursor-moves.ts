@@ -17,7 +17,7 @@
 import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/atomic.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
-import { FewMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/few.js";
 import { Workload } from "../appends/workload.js";
 import { refusalIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
@@ -25,19 +25,19 @@ import { hasCode, notApplied } from "../errors.js";
 import type { Offer, Run } from "./offers.js";
 
 /** The offsets from `from` (inclusive) to `to` (exclusive). */
-export interface Stretch {
+export interface OffsetRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Moves the cursor forward to `to`, unless the cursor is below `from`. @throws ProglogError */
-export type Put = (move: Stretch) => Promise<void>;
+export type MoveCursor = (move: OffsetRange) => Promise<void>;
 
 /** Combines cursor commits and calls of different producers into one append (shared-moves.ts). */
 export interface Sharing {
   readonly hasWorked: boolean;
   newRun(): Run | undefined;
-  send(run: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome>;
+  send(run: Run, stretch: OffsetRange, ended: Promise<unknown>): Promise<Outcome>;
 }
 
 /** Consecutive `commit()` calls, merged into one cursor move. */
@@ -55,7 +55,7 @@ interface Failure {
 }
 
 /** An append's place in its consumer's queue of cursor moves. */
-export interface Turn {
+export interface QueuedMove {
   readonly moves: CursorMoves;
   /** How many turns come before it. */
   readonly nth: number;
@@ -65,7 +65,7 @@ export interface Turn {
    * How the append moves the cursor. It is set once: when the turn starts, or earlier if the append
    * joins the previous append's batch.
    */
-  move: Stretch | undefined;
+  move: OffsetRange | undefined;
   /** True if the append has joined the previous append's batch, or is part of a shared append. */
   isJoined: boolean;
   hasEnded: boolean;
@@ -73,12 +73,12 @@ export interface Turn {
 
 /** An append that moves the cursor. */
 interface Step {
-  readonly turn: Turn;
+  readonly turn: QueuedMove;
   /**
    * Resolves when the call settles: true if it appended, false if it chose not to, or a failure.
    */
   readonly ended: Promise<boolean | Failure>;
-  readonly start: (move: Stretch) => void;
+  readonly start: (move: OffsetRange) => void;
   readonly refuse: (error: ProglogError) => void;
   offer?: Offer;
 }
@@ -86,18 +86,19 @@ interface Step {
 export class CursorMoves {
   /** The weight of the consumer's unsettled appends, across all logs. */
   readonly workload = new Workload();
-  readonly #put: Put;
+  readonly #put: MoveCursor;
   readonly #context: Context;
   /** The cursor has certainly reached this offset. */
   #confirmed = 0;
   /** The offset that the cursor would have if no append had failed. */
   #expected = 0;
   /**
-   * The highest offset that a cursor-only request (`Put`) asked for without learning the outcome.
+   * The highest offset that a cursor-only request (`MoveCursor`) asked for without learning the
+   * outcome.
    */
   #unconfirmed = 0;
   /** The latest range of records that the filter has left out. */
-  #gap: Stretch = { from: 0, to: 0 };
+  #gap: OffsetRange = { from: 0, to: 0 };
   /** Resolves when all moves that were queued so far have finished. */
   #last: Promise<unknown> = Promise.resolve();
   /**
@@ -112,7 +113,7 @@ export class CursorMoves {
   /** The latest failure of an append. A failure is stored here when the append's turn ends. */
   #failure: Failure | undefined;
   /**
-   * The cursor moves of failed appends, keyed by `Turn.offset`.
+   * The cursor moves of failed appends, keyed by `QueuedMove.offset`.
    *
    * If the program repeats a failed append, the repeat reuses the stored move. There are two cases:
    * - The failed append was applied after all. The cursor has moved, so the cluster refuses the
@@ -120,7 +121,7 @@ export class CursorMoves {
    * - It wasn't applied. Until the repeat succeeds, the cluster refuses appends for later records,
    *   because they would skip the record in the failed append's `after`.
    */
-  readonly #failed = new Map<number, Stretch>();
+  readonly #failed = new Map<number, OffsetRange>();
   /**
    * The latest `cursor-moved` error from the cluster, and the value of `#turnCount` at that time.
    * An append that was already queued then fails without being sent, if it would get the same
@@ -130,12 +131,12 @@ export class CursorMoves {
 
   readonly #shared: Sharing;
   /** The appends and cursor commits that are queued or running, keyed by turn number. */
-  readonly #open = new FewMap<number, Step | Commit>();
+  readonly #open = new SmallMap<number, Step | Commit>();
   /** Turns with a lower number are skipped, because a shared append has done their work. */
   #sharedUntil = 0;
 
   /** @param nextTask Resolves in a later task of the event loop, and never rejects. */
-  constructor(put: Put, shared: Sharing, nextTask: () => Promise<void>, context: Context) {
+  constructor(put: MoveCursor, shared: Sharing, nextTask: () => Promise<void>, context: Context) {
     this.#context = context;
     this.#nextTask = nextTask;
     this.#shared = shared;
@@ -150,7 +151,7 @@ export class CursorMoves {
   }
 
   /** Records a range that the filter has left out. */
-  leaveOut(gap: Stretch): void {
+  leaveOut(gap: OffsetRange): void {
     if (gap.from < gap.to) this.#gap = gap;
   }
 
@@ -183,7 +184,7 @@ export class CursorMoves {
   }
 
   /** Moves the cursor past filtered records, if possible. Call this only inside `inTurn`. */
-  async skip(put: Put): Promise<void> {
+  async skip(put: MoveCursor): Promise<void> {
     if (this.canSkip) await this.#send(this.#targetOf(this.#expected), put);
   }
 
@@ -214,7 +215,7 @@ export class CursorMoves {
     return commit;
   }
 
-  async #send(to: number, put: Put): Promise<void> {
+  async #send(to: number, put: MoveCursor): Promise<void> {
     try {
       await put({ from: this.#confirmed, to });
       this.reach(to);
@@ -234,10 +235,10 @@ export class CursorMoves {
    */
   append<T>(
     offset: number,
-    produce: (move: Promise<Stretch>, turn: Turn) => Promise<T>,
+    produce: (move: Promise<OffsetRange>, turn: QueuedMove) => Promise<T>,
   ): Promise<T> {
     const nth = this.#turnCount;
-    const turn: Turn = {
+    const turn: QueuedMove = {
       moves: this,
       nth,
       offset,
@@ -252,7 +253,7 @@ export class CursorMoves {
         resolve(result);
       };
     });
-    const move = new Promise<Stretch>((start, refuse) => {
+    const move = new Promise<OffsetRange>((start, refuse) => {
       const step = { turn, ended, start, refuse };
       this.#open.set(nth, step);
       void this.inTurn(async () => this.#step(step));
@@ -286,7 +287,7 @@ export class CursorMoves {
    * two moves must be contiguous. After a failure, appends are sent one by one until the cursor has
    * passed the failed record.
    */
-  join(turn: Turn, { before }: { readonly before: Turn }): boolean {
+  join(turn: QueuedMove, { before }: { readonly before: QueuedMove }): boolean {
     const from = before.move?.to ?? Infinity;
     const isNext = before.moves === this && before.nth + 1 === turn.nth;
     if (!isNext || turn.offset <= from || this.#failed.size > 0) return false;
@@ -301,7 +302,7 @@ export class CursorMoves {
    * @returns The append's estimated cost, which `ready()` uses for back-pressure: 1 if it needs a
    *   Raft commit of its own, or a fraction if it will probably share one.
    */
-  offer({ nth }: Turn, offer: Offer): number {
+  offer({ nth }: QueuedMove, offer: Offer): number {
     const step = this.#open.get(nth);
     if (step !== undefined && "turn" in step) step.offer = offer;
     const before = this.#open.get(nth - 1);
@@ -314,7 +315,7 @@ export class CursorMoves {
    * Sends this turn's call and the calls queued behind it as one shared append. Returns undefined
    * if that isn't possible, or if they all belong to one producer, which can batch them itself.
    */
-  #share({ nth, isJoined }: Turn, from: number): Promise<void> | undefined {
+  #share({ nth, isJoined }: QueuedMove, from: number): Promise<void> | undefined {
     const isSure = this.#failed.size === 0 && this.#unconfirmed <= this.#confirmed;
     const run = isSure && !isJoined ? this.#shared.newRun() : undefined;
     if (run === undefined) return undefined;

@@ -6,7 +6,7 @@ import { ProglogError } from "../../../common/errors.js";
 import type { LogRecord } from "../../../common/record.js";
 import { ConsumedRecord } from "../../grpc/record.js";
 import type { AfterLoop, AfterStep } from "../options/append-options.js";
-import { heldOf } from "../queues/job.js";
+import { heldJobOf } from "../queues/job.js";
 import type { RecordsLoop } from "./cursor-loop.js";
 
 /** A record from a consumer with a cursor. See docs/guide/cursors.md. */
@@ -30,7 +30,7 @@ export class CursorRecord extends ConsumedRecord {
 
   /** @throws ProglogError `invalid-request` for anything but a job or a cursor's record. */
   static loopOf(record: object): AfterLoop {
-    const loop = record instanceof CursorRecord ? record.#loop : heldOf(record);
+    const loop = record instanceof CursorRecord ? record.#loop : heldJobOf(record);
     if (loop !== undefined) return loop;
     const detail = "Option after must be a job, or a record from a consumer with a cursor.";
     throw new ProglogError("invalid-request", detail);

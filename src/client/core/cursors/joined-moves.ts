@@ -8,14 +8,14 @@
  * append would move the cursor past a record whose result is missing.
  */
 import type { AfterStep } from "../options/append-options.js";
-import type { Turn } from "./cursor-moves.js";
+import type { QueuedMove } from "./cursor-moves.js";
 
 /**
  * A "step" is the cursor move or job completion that a call requests with `after`. This promise
  * resolves with the step when the call may be sent. Only a cursor move has a `turn`.
  */
 export interface PendingStep extends Promise<AfterStep> {
-  readonly turn?: Turn | undefined;
+  readonly turn?: QueuedMove | undefined;
   /** The earlier appends that the call waits for (appends/append-order.ts). */
   readonly gates?: readonly { readonly isOpen: boolean }[];
 }

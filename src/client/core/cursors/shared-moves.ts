@@ -17,7 +17,7 @@ import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import { Delivery, unsent } from "../appends/delivery.js";
 import type { Calls } from "../calls.js";
-import type { Sharing, Stretch } from "./cursor-moves.js";
+import type { OffsetRange, Sharing } from "./cursor-moves.js";
 import { Run } from "./offers.js";
 import type { Offer, SharedPart } from "./offers.js";
 
@@ -33,12 +33,12 @@ const avoidable: ReadonlySet<string> = new Set([
 
 export class SharedMoves implements Sharing {
   readonly #calls: Calls;
-  readonly #moveOf: (stretch: Stretch) => Promise<CursorMove>;
+  readonly #moveOf: (stretch: OffsetRange) => Promise<CursorMove>;
   #countMax = Infinity;
   #failures = 0;
   #hasWorked = false;
 
-  constructor(calls: Calls, moveOf: (stretch: Stretch) => Promise<CursorMove>) {
+  constructor(calls: Calls, moveOf: (stretch: OffsetRange) => Promise<CursorMove>) {
     this.#calls = calls;
     this.#moveOf = moveOf;
   }
@@ -60,7 +60,7 @@ export class SharedMoves implements Sharing {
    * Sends a shared append, and settles its calls. If the outcome is `not_applied`, the calls stay
    * queued in their producers instead. Never rejects.
    */
-  async send({ offers }: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome> {
+  async send({ offers }: Run, stretch: OffsetRange, ended: Promise<unknown>): Promise<Outcome> {
     const delivery = new Delivery({ parts: [] });
     const calls = offers.map(({ call }) => call);
     for (const call of calls) call.delivery = delivery;

@@ -9,13 +9,13 @@
 import { onAbort } from "../../../common/abort.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { FewMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/few.js";
 import { Workload } from "../appends/workload.js";
 
 /** A lock lasts this long, plus twice the time of its holder's last run. */
 export const holdMsMin = 1000;
 
-interface LockTerms {
+interface LockOptions {
   readonly signal: AbortSignal;
   readonly waitMs: number;
   /** How long the caller's last run took, if it has had one. */
@@ -23,7 +23,7 @@ interface LockTerms {
 }
 
 /** A place in the line for one key. */
-interface Place {
+interface Waiter {
   readonly keyLock: KeyLock;
   readonly key: string;
   /** Resolves when the earlier places are left. Never rejects. */
@@ -51,7 +51,7 @@ export class KeyLock {
   readonly workload = new Workload();
   readonly #clock: Clock;
   /** For each key, a promise that resolves when the last update has ended, or its lock has. */
-  readonly #last = new FewMap<string, Promise<void>>();
+  readonly #last = new SmallMap<string, Promise<void>>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -67,7 +67,7 @@ export class KeyLock {
    * @returns A function that releases the lock.
    * @throws the signal's reason.
    */
-  async take(key: string, terms: LockTerms): Promise<() => void> {
+  async take(key: string, terms: LockOptions): Promise<() => void> {
     return KeyLock.takeAll([{ keyLock: this, key }], terms);
   }
 
@@ -77,14 +77,14 @@ export class KeyLock {
    */
   static async takeAll(
     keys: readonly { readonly keyLock: KeyLock; readonly key: string }[],
-    { signal, waitMs, runMs = 0 }: LockTerms,
+    { signal, waitMs, runMs = 0 }: LockOptions,
   ): Promise<() => void> {
     const holdMs = holdMsMin + 2 * runMs;
     const places = keys.map(({ keyLock, key }) => keyLock.#join(key));
     if (places.some(({ before }) => before !== undefined)) {
       // Otherwise, the line for one busy key would spread to all other keys of its callers.
-      const expired: Place[] = [];
-      const reach = async (place: Place): Promise<Timer> => {
+      const expired: Waiter[] = [];
+      const reach = async (place: Waiter): Promise<Timer> => {
         const { keyLock, before } = place;
         if (before !== undefined) await keyLock.#wait(before, signal, waitMs);
         return keyLock.#clock.setTimer(holdMs, () => {
@@ -107,7 +107,7 @@ export class KeyLock {
     return leave;
   }
 
-  #join(key: string): Place {
+  #join(key: string): Waiter {
     const before = this.#last.get(key);
     let leave = (): void => undefined;
     const left = new Promise<void>((resolve) => {

@@ -14,8 +14,8 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 import type { JobRecords } from "../queues/worker.js";
 import type { Deadline } from "../retries.js";
-import { fitsOf } from "../typed/invalid-values.js";
-import { tellsOfErasure } from "./markers.js";
+import { validatorOf } from "../typed/invalid-values.js";
+import { isErasureMarker } from "./markers.js";
 import type { Markable } from "./markers.js";
 
 /** The options that every page has. */
@@ -121,7 +121,7 @@ async function firstFilled<Item, Next>(
   ask: Ask<Next>,
 ): Promise<RecordPage<Next, Item>> {
   const { addData } = transport;
-  const fits = fitsOf(transport, options);
+  const fits = validatorOf(transport, options);
   const { signal, timeoutMs } = options;
   for (let from: Next | undefined; ;) {
     const page: RecordPage<Next> = await log.run({ signal, timeoutMs }, [], async (limits) => {
@@ -133,7 +133,7 @@ async function firstFilled<Item, Next>(
       const item = transport.itemOf(record);
       if (addData !== undefined) {
         // No schema fits the copy of an erasure's tombstone, which `read` passes over too.
-        if (tellsOfErasure(item as Markable)) continue;
+        if (isErasureMarker(item as Markable)) continue;
         if (fits === undefined) addData(item as never);
         else if (!(await fits(item, addData))) continue;
       }

@@ -13,7 +13,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
 import { errorIn } from "../error-context.js";
 import { restoreMsMin } from "../loops/bookmark.js";
-import { behind } from "../appends/append-order.js";
+import { afterAppends } from "../appends/append-order.js";
 import { commitWeight } from "../appends/workload.js";
 import type { Calls } from "../calls.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
@@ -27,13 +27,13 @@ import { checkTimeout } from "../options/read-options.js";
 import type { RecordInput } from "../options/record-input.js";
 import type { JobRecords } from "../queues/worker.js";
 import { warnOfStrayWrite } from "../transactions/stray-writes.js";
-import { fitsOf } from "../typed/invalid-values.js";
+import { validatorOf } from "../typed/invalid-values.js";
 import type { InvalidOptions } from "../typed/invalid-values.js";
 import { contendedError, holdMsMin } from "./key-lock.js";
 import type { KeyLock } from "./key-lock.js";
 import { historyOf } from "./key-pages.js";
 import type { KeyHistoryOptions, KeyHistoryPage } from "./key-pages.js";
-import { tellsOfErasure } from "./markers.js";
+import { isErasureMarker } from "./markers.js";
 import type { Markable } from "./markers.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 
@@ -164,7 +164,7 @@ const backoff = { baseMs: 4, maxMs: 60 };
 /** How long a read or an append of the last try may take, even after the call's deadline. */
 export const lastTryMs = 1000;
 /** Updates of different keys run side by side, but each must first read its key. */
-export const sideBySideWeight = commitWeight / 8;
+export const concurrentUpdateWeight = commitWeight / 8;
 
 /** The options of an append that a key's stream has to know. */
 export interface KeyTerms {
@@ -249,7 +249,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
    */
   #stateMaker(options: unknown): (all: readonly Item[]) => Promise<KeyState<Item>> {
     const { addData } = this.#parts.transport;
-    const fits = fitsOf({ addData }, options);
+    const fits = validatorOf({ addData }, options);
     const reported = new Map<number, Item>();
     return async (all) => {
       const lastOffset = all.at(-1)?.offset ?? null;
@@ -260,7 +260,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
         // After a restore, another record may have the offset.
         if (known !== undefined && known.timestampMs === record.timestampMs) continue;
         // A typed stream passes over the copies of erasures' tombstones, as a typed loop does.
-        if (tellsOfErasure(record)) continue;
+        if (isErasureMarker(record)) continue;
         if (fits === undefined) addData(record as never);
         if (fits === undefined || (await fits(record, addData))) records.push(record);
         else reported.set(record.offset, record);
@@ -415,10 +415,10 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
       const loop = move?.turn?.moves.workload;
       const workload = loop ?? keyLock.workload;
       const weight =
-        loop !== undefined || keyLock.isTaken(this.key) ? commitWeight : sideBySideWeight;
+        loop !== undefined || keyLock.isTaken(this.key) ? commitWeight : concurrentUpdateWeight;
       workload.add(weight, log.readiness);
       try {
-        return await this.#update(decide, options, move && behind(move, log.order.all));
+        return await this.#update(decide, options, move && afterAppends(move, log.order.all));
       } finally {
         workload.remove(weight);
       }

@@ -17,11 +17,11 @@ function isMarked(record: Markable, header: string): boolean {
   return record.headers[header] !== undefined && (record.isNull === true || record.text() === "");
 }
 
-export function standsForRemoved(record: Markable): boolean {
+export function isStubMarker(record: Markable): boolean {
   return isMarked(record, removedHeader) && record.key === undefined;
 }
 
 /** True for the tombstone of an erasure, and for a copy of one. No schema fits either. */
-export function tellsOfErasure(record: Markable): boolean {
+export function isErasureMarker(record: Markable): boolean {
   return isMarked(record, erasedHeader);
 }

@@ -10,7 +10,13 @@
  * the table throws the loop's error. It never serves a state that is only partly loaded.
  */
 import { onAbort } from "../../../common/abort.js";
-import { Breaks, callSafely, Listeners, nextTurn, printError } from "../../../common/callbacks.js";
+import {
+  callSafely,
+  EventLoopYielder,
+  Listeners,
+  nextTurn,
+  printError,
+} from "../../../common/callbacks.js";
 import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -25,7 +31,7 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkOffset } from "../options/read-options.js";
 import type { ConsumeOptions } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
-import type { Fits } from "../typed/invalid-values.js";
+import type { Validator } from "../typed/invalid-values.js";
 
 /** Options of `table`. `signal` and `timeoutMs` limit only the first read of the log. */
 export interface TableOptions extends CallOptions {
@@ -63,7 +69,7 @@ export interface TableParts<Row> {
    */
   readonly rowOf: (record: never) => (() => Row) | undefined;
   /** Only with the option `onInvalid`. A record that doesn't fit then removes its key. */
-  readonly fits?: Fits | undefined;
+  readonly fits?: Validator | undefined;
   readonly withLastError: (message: string) => string;
   readonly clock: Clock;
   readonly random: Random;
@@ -353,7 +359,7 @@ export class Table<Row> {
   /** Takes all new rows at once, and then tells the listeners the differences. */
   async #replace({ rows, changed, next }: Loaded<Row>): Promise<void> {
     const old = this.#rows;
-    const breaks = new Breaks(this.#parts.clock);
+    const breaks = new EventLoopYielder(this.#parts.clock);
     this.#rows = rows;
     const removed = [...old.keys()].filter((key) => !rows.has(key));
     for (const key of [...removed, ...[...changed].filter((one) => rows.has(one))]) {

@@ -14,7 +14,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { hasCode } from "../errors.js";
 
 /** What tells a record from another one at the same offset. */
-export interface Mark {
+export interface Fingerprint {
   readonly offset: number;
   readonly timestampMs: number;
   /** Stands for the value. Timestamps aren't enough: they stand still after a clock was ahead. */
@@ -25,14 +25,14 @@ export interface Mark {
 }
 
 /** The mark in a server's refusal to show another key's record. @throws any other error. */
-export function hiddenMarkIn(error: unknown): Mark {
+export function hiddenFingerprintIn(error: unknown): Fingerprint {
   const { offset, timestampMs } = hasCode(error, "permission-denied") ? error.fields : {};
   if (typeof offset !== "number" || typeof timestampMs !== "number") throw error;
   return { offset, timestampMs, isHidden: true };
 }
 
 /** Reads a record. If the server doesn't have it, the leader must confirm that. */
-export type ReadMark = (offset: number) => Promise<Mark>;
+export type ReadFingerprint = (offset: number) => Promise<Fingerprint>;
 
 /**
  * The least time between an answer of a cluster and an answer of its restored copy, in
@@ -43,9 +43,9 @@ export const restoreMsMin = 1000;
 const passedMax = 10_000;
 
 export class Bookmark {
-  #mark: Mark | undefined;
+  #mark: Fingerprint | undefined;
   /** A stub after the mark. It proves less, so it doesn't replace the mark. */
-  #stub: Mark | undefined;
+  #stub: Fingerprint | undefined;
   /** The offset after the mark, or where the reader began. */
   #resumeAt: number | undefined;
   /** The log has no records before this offset. */
@@ -62,7 +62,7 @@ export class Bookmark {
   }
 
   /** Notes a record of the log that the reader has reached. */
-  note(mark: Mark): void {
+  note(mark: Fingerprint): void {
     if (mark.offset < ((this.#stub ?? this.#mark)?.offset ?? 0)) return;
     if (mark.isRemoved === true) this.#stub = mark;
     else [this.#mark, this.#stub] = [mark, undefined];
@@ -85,7 +85,7 @@ export class Bookmark {
   }
 
   /** Takes the record before `next` as the mark, in the background. */
-  fetch(next: number, read: ReadMark): void {
+  fetch(next: number, read: ReadFingerprint): void {
     if (next <= this.#startOffset || this.#isFetching) return;
     this.#isFetching = true;
     void read(next - 1)
@@ -95,10 +95,10 @@ export class Bookmark {
       .finally(() => (this.#isFetching = false));
   }
 
-  /** Checks that the log still has the mark. @throws the errors of `checkMark`. */
-  async check(read: ReadMark): Promise<void> {
+  /** Checks that the log still has the mark. @throws the errors of `checkFingerprint`. */
+  async check(read: ReadFingerprint): Promise<void> {
     for (const mark of [this.#mark, this.#stub])
-      if (mark !== undefined) await checkMark(mark, read);
+      if (mark !== undefined) await checkFingerprint(mark, read);
   }
 }
 
@@ -109,8 +109,8 @@ export class Bookmark {
  * @throws ProglogError for which `isReplaced` is true, if the log doesn't have it; what `read`
  *   throws, if that is unknown.
  */
-export async function checkMark(mark: Mark, read: ReadMark): Promise<void> {
-  let found: Mark;
+export async function checkFingerprint(mark: Fingerprint, read: ReadFingerprint): Promise<void> {
+  let found: Fingerprint;
   try {
     found = await read(mark.offset);
   } catch (error) {
@@ -130,7 +130,7 @@ export async function checkMark(mark: Mark, read: ReadMark): Promise<void> {
  *
  * @throws what `read` throws.
  */
-export async function unseenError(offset: number, read: ReadMark): Promise<ProglogError> {
+export async function unseenError(offset: number, read: ReadFingerprint): Promise<ProglogError> {
   // The leader must confirm that this record is missing, so the server catches up.
   await read(Number.MAX_SAFE_INTEGER).catch((error: unknown) => {
     if (!hasCode(error, "offset-out-of-range")) throw error;

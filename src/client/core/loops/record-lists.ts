@@ -9,7 +9,7 @@ import type { Clock, Timer } from "../../../common/clock.js";
 /** A list ends with the record that brings it to this size. */
 const listBytesMax = 4 * 1024 * 1024;
 
-interface ListTerms {
+interface BatcherOptions {
   readonly clock: Clock;
   readonly max: number;
   readonly waitMs: number;
@@ -18,8 +18,8 @@ interface ListTerms {
   readonly onProgress: (offset: number) => void;
 }
 
-export class RecordLists<Item extends object> {
-  readonly #terms: ListTerms;
+export class RecordBatcher<Item extends object> {
+  readonly #terms: BatcherOptions;
   #list: Item[] = [];
   #bytes = 0;
   /** True once the list waits for no further record. */
@@ -32,7 +32,7 @@ export class RecordLists<Item extends object> {
   /** The reader waits until the program has taken the list, or has handled it. */
   #reader: { readonly until: "taken" | "handled"; readonly wake: () => void } | undefined;
 
-  constructor(terms: ListTerms) {
+  constructor(terms: BatcherOptions) {
     this.#terms = terms;
     terms.signal.addEventListener("abort", () => this.#reader?.wake(), { once: true });
   }

@@ -5,7 +5,7 @@
  * A reader that follows a key starts before its position, and searches those offsets again.
  */
 import { Bookmark, isReplaced } from "./bookmark.js";
-import type { ReadMark } from "./bookmark.js";
+import type { ReadFingerprint } from "./bookmark.js";
 
 interface ResumedRange {
   readonly follow: boolean;
@@ -36,7 +36,7 @@ export class Resumption {
    * @param read Takes a first mark, because a reader may wait long for its first record.
    * @returns The offset at which the stream starts.
    */
-  open(next: number, read: ReadMark | undefined): number {
+  open(next: number, read: ReadFingerprint | undefined): number {
     const { bookmark } = this;
     const { follow, match } = this.#range;
     const from = follow && match !== undefined ? bookmark.resumeAt(next) : next;
@@ -56,13 +56,13 @@ export class Resumption {
   }
 
   /** @throws ProglogError if the log was replaced, or if the server can't tell. */
-  async check(read: ReadMark): Promise<void> {
+  async check(read: ReadFingerprint): Promise<void> {
     await this.bookmark.check(read);
     this.#isInDoubt = false;
   }
 
   /** Checks the log of a stream that has no records. @throws ProglogError if it was replaced. */
-  async tryCheck(read: ReadMark): Promise<void> {
+  async tryCheck(read: ReadFingerprint): Promise<void> {
     if (!this.#isInDoubt) return;
     await this.check(read).catch((error: unknown) => {
       // After any other error, the reader stays in doubt.

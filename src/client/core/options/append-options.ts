@@ -19,7 +19,7 @@ import { checkTimeout } from "./read-options.js";
 export type WriteConcern = "majority" | "all" | number;
 
 /** Options of every append. `CursorItem` is a record from a loop with a cursor. */
-export interface AppendTerms<CursorItem> extends Delay {
+export interface BaseAppendOptions<CursorItem> extends Delay {
   /**
    * Append only if the first record gets exactly this offset. If not, the call throws
    * `expected-offset-mismatch`.
@@ -72,7 +72,7 @@ export const checkFirst = Symbol("checkFirst");
 export const isResend = Symbol("isResend");
 
 /** The options of an append, with those that only the client itself gives. */
-export interface InnerTerms extends AppendTerms<unknown> {
+export interface InternalAppendOptions extends BaseAppendOptions<unknown> {
   readonly sequence?: number | undefined;
   /** The call keeps its place in its producer until this has passed. */
   readonly [checkFirst]?: AppendCheck;
@@ -98,7 +98,7 @@ export function fieldOf(step: AfterStep | undefined): { cursor?: CursorMove; job
   return "lease" in step ? { job: step } : { cursor: step };
 }
 
-export const termNames = [
+export const appendOptionNames = [
   "expectedOffset",
   "ifUnchanged",
   "w",
@@ -112,7 +112,7 @@ export const termNames = [
 ];
 
 /** @throws ProglogError `invalid-request` */
-export function checkTerms(options: AppendTerms<unknown>): void {
+export function checkAppendOptions(options: BaseAppendOptions<unknown>): void {
   const { expectedOffset, w = "all" } = options;
   checkInteger("expectedOffset", expectedOffset);
   checkTimeout(options);
@@ -129,7 +129,7 @@ export function checkInteger(name: string, value: number | undefined): void {
 }
 
 /** Refuses the names that an HTTP header can't carry unchanged, so that both clients agree. */
-function checkKeyed({ idempotencyKey: key, after }: AppendTerms<unknown>): void {
+function checkKeyed({ idempotencyKey: key, after }: BaseAppendOptions<unknown>): void {
   const isText = typeof key === "string" && !/^ | $|[\p{Cc}\p{Cs}\ufffd]/u.test(key);
   const bytes = isText ? new TextEncoder().encode(key).length : 0;
   if (bytes < 1 || bytes > 126) {

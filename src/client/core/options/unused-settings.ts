@@ -9,7 +9,7 @@ import type { SettingName } from "../../../common/api/log-settings.js";
 import type { Calls } from "../calls.js";
 import type { Deadline } from "../retries.js";
 
-interface Wish {
+interface RequestedSetting {
   readonly name: SettingName;
   readonly value: number | boolean;
 }
@@ -25,7 +25,7 @@ const wishesMax = 16;
 
 export class UnusedSettings {
   readonly #log: Log;
-  readonly #wishes: Wish[] = [];
+  readonly #wishes: RequestedSetting[] = [];
   #comparedCount = 0;
   /** The settings in the last answer about the log. If they fit, nobody has to be asked. */
   seen: LogSettings | undefined;
@@ -52,7 +52,7 @@ export class UnusedSettings {
     this.#log.calls.within({}, async (limits) => this.#tell(wishes, limits)).catch(() => undefined);
   }
 
-  async #tell(wishes: readonly Wish[], limits: Deadline): Promise<void> {
+  async #tell(wishes: readonly RequestedSetting[], limits: Deadline): Promise<void> {
     const { name, calls } = this.#log;
     // A node catches up before it lists logs, so a setting that has just changed is no difference.
     const [stored] = (await calls.ask("listLogs", { prefix: name, limit: 1 }, limits)).logs;
@@ -67,7 +67,7 @@ export class UnusedSettings {
 }
 
 /** A description leaves out a switch that is off, and a number that was never set. */
-function differencesOf(wishes: readonly Wish[], stored: LogSettings): string[] {
+function differencesOf(wishes: readonly RequestedSetting[], stored: LogSettings): string[] {
   return wishes
     .filter(({ name, value }) => Number(stored[name] ?? 0) !== Number(value))
     .map(({ name, value }) => `${name} is ${stored[name] ?? "unset"}, not ${value}`);

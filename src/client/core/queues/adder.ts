@@ -9,7 +9,7 @@ import { unlessAborted } from "../../../common/abort.js";
 import { olderServerError } from "../../../common/api/older-servers.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError, takenIn } from "../../../common/errors.js";
-import { behind } from "../appends/append-order.js";
+import { afterAppends } from "../appends/append-order.js";
 import { unsent } from "../appends/delivery.js";
 import { isUndelivered } from "../appends/lane.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
@@ -21,10 +21,10 @@ import { checkFirst, isResend } from "../options/append-options.js";
 import type { AppendCheck } from "../options/append-options.js";
 import { ifFree } from "../options/key-options.js";
 import type { Deadline } from "../retries.js";
-import type { JobLog, JobTerms } from "./job-log.js";
-import { heldOf } from "./job.js";
+import type { JobAppendOptions, JobLog } from "./job-log.js";
+import { heldJobOf } from "./job.js";
 import type { AddOptions, CheckedJob } from "./new-jobs.js";
-import { termsOf } from "./new-jobs.js";
+import { appendOptionsOf } from "./new-jobs.js";
 
 /** What `queue.add()` returns. */
 export interface AddedJob {
@@ -33,7 +33,7 @@ export interface AddedJob {
   readonly duplicate: boolean;
 }
 
-export interface AdderParts {
+export interface JobProducerParts {
   readonly log: JobLog;
   readonly name: string;
   readonly context: Context;
@@ -45,15 +45,15 @@ export interface AdderParts {
 
 interface Call {
   readonly jobs: readonly CheckedJob[];
-  readonly terms: JobTerms;
+  readonly terms: JobAppendOptions;
   readonly timeoutMs: number;
   readonly startMs: number;
 }
 
-export class Adder {
-  readonly #parts: AdderParts;
+export class JobProducer {
+  readonly #parts: JobProducerParts;
 
-  constructor(parts: AdderParts) {
+  constructor(parts: JobProducerParts) {
     this.#parts = parts;
   }
 
@@ -65,7 +65,7 @@ export class Adder {
     let call: Call;
     try {
       call = {
-        terms: termsOf(options),
+        terms: appendOptionsOf(options),
         jobs: check(),
         timeoutMs,
         startMs: calls.parts.clock.now(),
@@ -107,12 +107,12 @@ export class Adder {
   }
 
   /** Takes the turn of `after` once for all tries, and uses it even if nothing is added. */
-  async #sendAfter(call: Call, after: NonNullable<JobTerms["after"]>): Promise<AddedJob[]> {
+  async #sendAfter(call: Call, after: NonNullable<JobAppendOptions["after"]>): Promise<AddedJob[]> {
     const { lookup, records } = this.#parts.log;
-    const held = heldOf(after);
+    const held = heldJobOf(after);
     let added: AddedJob[] = [];
     const run = async (step: PendingStep): Promise<AddedJob | undefined> => {
-      const move = behind(step, lookup.order.all);
+      const move = afterAppends(step, lookup.order.all);
       await this.#prepare(call, move);
       added = await this.#send(call, move);
       const first = added.find(({ duplicate }) => !duplicate);

@@ -6,23 +6,23 @@
  */
 import { queueRanges } from "../../../common/api/queues.js";
 import type { Clock } from "../../../common/clock.js";
-import { FewSet } from "../../../common/few.js";
-import { shownValue } from "../../../common/shown-value.js";
+import { SmallSet } from "../../../common/few.js";
+import { formatValue } from "../../../common/shown-value.js";
 import { errorIn, messageIn } from "../error-context.js";
 import { hasCode, invalid } from "../errors.js";
 import { failureOf } from "./failure.js";
-import type { AnyJob, Held } from "./job.js";
+import type { AnyJob, HeldJob } from "./job.js";
 import { GiveUp } from "./job.js";
 import type { Leases } from "./leases.js";
-import type { Pace } from "./pace.js";
+import type { Prefetch } from "./pace.js";
 
 export interface AttemptsParts<Job extends AnyJob> {
   readonly clock: Clock;
   readonly leases: Leases<Job>;
-  readonly pace: Pace;
+  readonly pace: Prefetch;
   readonly handler: (job: Job) => unknown;
   /** Gets what a handler has returned, unless that is undefined. An error fails the attempt. */
-  readonly store: (held: Held<Job>, value: unknown) => Promise<void> | undefined;
+  readonly store: (held: HeldJob<Job>, value: unknown) => Promise<void> | undefined;
   /** As in `WorkerParts`. */
   readonly mayFreeUrgent: (job: Job, isRetried?: boolean) => boolean;
   /** As in `JobRecords`. */
@@ -45,9 +45,9 @@ const stopMs = 1000;
 
 export class Attempts<Job extends AnyJob> {
   readonly #parts: AttemptsParts<Job>;
-  readonly #running = new FewSet<Held<Job>>();
+  readonly #running = new SmallSet<HeldJob<Job>>();
   /** Attempts that have ended, and keep their slots until they are settled. The oldest first. */
-  readonly #settling = new Set<Held<Job>>();
+  readonly #settling = new Set<HeldJob<Job>>();
 
   constructor(parts: AttemptsParts<Job>) {
     this.#parts = parts;
@@ -68,7 +68,7 @@ export class Attempts<Job extends AnyJob> {
   }
 
   /** Calls the handler at once. Never rejects. */
-  async run(held: Held<Job>, startMs: number): Promise<void> {
+  async run(held: HeldJob<Job>, startMs: number): Promise<void> {
     const { clock, pace, handler, store, mayFreeUrgent, timeoutMs } = this.#parts;
     let value: unknown;
     let thrown: Thrown | undefined;
@@ -101,7 +101,7 @@ export class Attempts<Job extends AnyJob> {
   }
 
   /** Tells the handler of a cancelled job to stop, and soon goes on without it. */
-  cancel(held: Held<Job>): void {
+  cancel(held: HeldJob<Job>): void {
     if (held.reason !== undefined) return;
     this.#stop(held, new DOMException("The job was cancelled.", "AbortError"));
   }
@@ -128,14 +128,14 @@ export class Attempts<Job extends AnyJob> {
     }
   }
 
-  #stop(held: Held<Job>, reason: Error): void {
+  #stop(held: HeldJob<Job>, reason: Error): void {
     held.timer?.cancel();
     held.timer = this.#parts.clock.setTimer(stopMs, () => this.#end(held, undefined));
     held.abort(reason);
   }
 
   /** Frees the job's slot, and settles the job. */
-  #end(held: Held<Job>, thrown: Thrown | undefined): void {
+  #end(held: HeldJob<Job>, thrown: Thrown | undefined): void {
     if (!this.#running.delete(held)) return;
     const { leases, onEnd } = this.#parts;
     const { reason, timer } = held;
@@ -150,7 +150,7 @@ export class Attempts<Job extends AnyJob> {
   }
 
   /** Asks the program. If that goes wrong, the job gets its usual pause. */
-  #pauseOf({ job, context }: Held<Job>, error: unknown): number | undefined {
+  #pauseOf({ job, context }: HeldJob<Job>, error: unknown): number | undefined {
     const { backoff, onError } = this.#parts;
     try {
       const ms = backoff?.(job, error);
@@ -161,7 +161,7 @@ export class Attempts<Job extends AnyJob> {
       if (ms instanceof Promise) ms.catch(() => undefined);
       const detail =
         "Option backoff must return a non-negative number of milliseconds, " +
-        `not ${shownValue(ms)}.`;
+        `not ${formatValue(ms)}.`;
       throw errorIn(invalid(detail), context);
     } catch (thrown) {
       onError(thrown, job);
@@ -169,7 +169,7 @@ export class Attempts<Job extends AnyJob> {
     }
   }
 
-  #fail(held: Held<Job>, error: unknown): void {
+  #fail(held: HeldJob<Job>, error: unknown): void {
     const { leases, onError } = this.#parts;
     const failure = failureOf(held.lease, error);
     const isDecided = failure.retryMs !== undefined || failure.giveUp === true;

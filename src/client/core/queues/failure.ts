@@ -12,7 +12,7 @@
  */
 import { detailsMark, jobErrorBytesMax } from "../../../common/api/job-error.js";
 import type { Failure } from "../../../common/api/queues.js";
-import { shownValue } from "../../../common/shown-value.js";
+import { formatValue } from "../../../common/shown-value.js";
 import { GiveUp, RetryAfter } from "./job.js";
 
 const limits = {
@@ -86,7 +86,7 @@ function causesOf(thrown: unknown): unknown[] {
 
 function messageOf(thrown: unknown): string {
   const message = fieldOf(thrown, "message") ?? thrown;
-  return typeof message === "string" ? message : shownValue(thrown);
+  return typeof message === "string" ? message : formatValue(thrown);
 }
 
 /** The name and the code, such as `Error [ECONNREFUSED]`; empty if it has neither. */

@@ -6,12 +6,12 @@ import type { CallOptions } from "../calls.js";
 import type { KeyAppends } from "../keys/key-stream.js";
 import type { Markable } from "../keys/markers.js";
 import type { LogLookup } from "../log-lookup.js";
-import type { AppendTerms } from "../options/append-options.js";
+import type { BaseAppendOptions } from "../options/append-options.js";
 import type { ConsumeOptions, ReadOptions } from "../options/read-options.js";
 import type { RecordValue } from "../options/record-input.js";
 import type { JobRecords } from "./worker.js";
 
-export type JobTerms = AppendTerms<{ readonly offset: number }>;
+export type JobAppendOptions = BaseAppendOptions<{ readonly offset: number }>;
 
 /** A record of either client, without its `data`. */
 export interface PlainRecord {
@@ -23,7 +23,7 @@ export interface PlainRecord {
 
 export interface JobLog {
   readonly lookup: LogLookup;
-  readonly records: JobRecords & KeyAppends<unknown, JobTerms>;
+  readonly records: JobRecords & KeyAppends<unknown, JobAppendOptions>;
   /** The lookup of another log of the same client. Undefined for any other value. */
   lookupOf(log: unknown): LogLookup | undefined;
   /** Checks a value as `schedule` does. @throws ProglogError */

@@ -10,9 +10,9 @@ import type { Failure, JobFinish } from "../../../common/api/queues.js";
 import { queueRanges } from "../../../common/api/queues.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { FewSet } from "../../../common/few.js";
+import type { SmallSet } from "../../../common/few.js";
 import { shareClass } from "../../../common/shared-class.js";
-import { shownValue } from "../../../common/shown-value.js";
+import { formatValue } from "../../../common/shown-value.js";
 import { errorIn, refusalIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
 import { closedError, hasCode, invalid } from "../errors.js";
@@ -58,7 +58,7 @@ export class RetryAfter extends Error {
     super("The handler has asked for a later attempt.", options);
     if (!Number.isFinite(delayMs) || delayMs > queueRanges.delayMs.maximum) {
       throw invalid(
-        `RetryAfter needs a delay in milliseconds, up to a year, not ${shownValue(delayMs)}.`,
+        `RetryAfter needs a delay in milliseconds, up to a year, not ${formatValue(delayMs)}.`,
       );
     }
     this.delayMs = Math.max(0, Math.ceil(delayMs));
@@ -101,13 +101,13 @@ interface HolderCalls {
 }
 
 /** The leases of a worker, as each of them needs them. */
-export interface Holder {
+export interface LeaseHolder {
   readonly calls: HolderCalls;
   readonly place: { readonly log: string; readonly name: string };
   /** The leases that are in force, as far as the worker knows. */
-  readonly all: FewSet<object>;
-  readonly progress: { report(held: Held<AnyJob>, value: unknown): void };
-  settle(held: Held<AnyJob>, outcome: Outcome): void;
+  readonly all: SmallSet<object>;
+  readonly progress: { report(held: HeldJob<AnyJob>, value: unknown): void };
+  settle(held: HeldJob<AnyJob>, outcome: Outcome): void;
 }
 
 /** As a base class, it makes the constructor of a subclass work on the given object. */
@@ -117,14 +117,14 @@ const Given = function (given: object): object {
 
 /** Adds a private field to a record. A WeakMap would slow down the garbage collector. */
 class Marked extends Given {
-  readonly #held: Held<AnyJob>;
+  readonly #held: HeldJob<AnyJob>;
 
-  constructor(job: object, held: Held<AnyJob>) {
+  constructor(job: object, held: HeldJob<AnyJob>) {
     super(job);
     this.#held = held;
   }
 
-  static heldOf(job: unknown): Held<AnyJob> | undefined {
+  static heldOf(job: unknown): HeldJob<AnyJob> | undefined {
     return typeof job === "object" && job !== null && #held in job ? job.#held : undefined;
   }
 }
@@ -132,14 +132,14 @@ class Marked extends Given {
 /** Most handlers never read the signal, and making one takes longer than the rest of a job. */
 const lazySignal = {
   get(this: object): AbortSignal | undefined {
-    return heldOf(this)?.signal;
+    return heldJobOf(this)?.signal;
   },
 };
 
 const lazyProgress = {
   configurable: true,
   get(this: object): (value: unknown) => void {
-    return (value) => heldOf(this)?.report(value);
+    return (value) => heldJobOf(this)?.report(value);
   },
   // Older programs may keep something of their own under this name.
   set(this: object, value: unknown): void {
@@ -148,12 +148,12 @@ const lazyProgress = {
 };
 
 /** The hold on a job; undefined for anything but a job. */
-export function heldOf(job: unknown): Held<AnyJob> | undefined {
+export function heldJobOf(job: unknown): HeldJob<AnyJob> | undefined {
   return Marked.heldOf(job);
 }
 
 /** One attempt of a job, from its delivery until it is settled. */
-export class Held<Item extends AnyJob> {
+export class HeldJob<Item extends AnyJob> {
   readonly job: Item;
   readonly lease: string;
   /** The lease certainly lasts until this time, by the monotonic clock. */
@@ -178,11 +178,11 @@ export class Held<Item extends AnyJob> {
   isStoring = false;
   /** Set by `finish`. Gets the leader's answer, or `unknown` if no answer can tell. */
   onSettled: ((answer: Answer) => void) | undefined;
-  readonly #holder: Holder;
+  readonly #holder: LeaseHolder;
   #controller: AbortController | undefined;
   #isFinished = false;
 
-  constructor(holder: Holder, record: object, attempt: number, lease: string) {
+  constructor(holder: LeaseHolder, record: object, attempt: number, lease: string) {
     this.#holder = holder;
     this.lease = lease;
     hideDelay(record);

@@ -8,45 +8,45 @@ import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues
 import { queueDefaults } from "../../../common/api/queue-settings.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
-import { FewSet } from "../../../common/few.js";
+import { SmallSet } from "../../../common/few.js";
 import type { Calls } from "../calls.js";
 import { errorIn } from "../error-context.js";
-import type { AnyJob, Held, Outcome } from "./job.js";
+import type { AnyJob, HeldJob, Outcome } from "./job.js";
 import { leaseLost } from "./job.js";
 import { ProgressSender } from "./progress.js";
 import type { ProgressParts } from "./progress.js";
-import type { WorkerLine } from "./worker-calls.js";
-import { persist } from "./worker-calls.js";
+import type { WorkerContext } from "./worker-calls.js";
+import { retryUntilAnswered } from "./worker-calls.js";
 
-export interface LeasesParts<Job extends AnyJob> extends WorkerLine, ProgressParts {
+export interface LeasesParts<Job extends AnyJob> extends WorkerContext, ProgressParts {
   readonly onError: (error: unknown, job?: Job) => void;
   /** Called after each answer, because leases have ended. */
   readonly onSettled: () => void;
   /** Called once for a job that was cancelled while its handler runs. */
-  readonly onCancelled: (held: Held<Job>) => void;
+  readonly onCancelled: (held: HeldJob<Job>) => void;
   /** Called with an error that a retry can't fix. */
   readonly onFatal: (error: unknown) => void;
 }
 
-type Place = InQueue & { readonly worker: string };
+type WorkerRef = InQueue & { readonly worker: string };
 
 const settleMax = { count: 1000, errorChars: 100_000 };
 /** Leases are renewed after this share of their time. */
 const renewShare = 1 / 4;
 
 export class Leases<Job extends AnyJob> {
-  readonly all = new FewSet<Held<Job>>();
+  readonly all = new SmallSet<HeldJob<Job>>();
   readonly calls: Calls;
-  readonly place: Place;
+  readonly place: WorkerRef;
   readonly progress: ProgressSender;
   /** The queue's setting, from the last answer. */
   leaseMs = queueDefaults.leaseMs;
   readonly #parts: LeasesParts<Job>;
   /** The finished job that a call for more jobs is settling. */
-  #handedOver: Held<Job> | undefined;
+  #handedOver: HeldJob<Job> | undefined;
   #isCalling = false;
   /** The jobs that the call under way settles. */
-  #ending: readonly Held<Job>[] = [];
+  #ending: readonly HeldJob<Job>[] = [];
   #isRenewingAside = false;
   #isRenewalDue = false;
   #isLeaving = false;
@@ -55,35 +55,35 @@ export class Leases<Job extends AnyJob> {
   #sending: Promise<void> | undefined;
   #look: { readonly atMs: number; readonly timer: Timer } | undefined;
 
-  constructor(parts: LeasesParts<Job>, place: Place) {
+  constructor(parts: LeasesParts<Job>, place: WorkerRef) {
     this.#parts = parts;
     this.calls = parts.calls;
     this.place = place;
     this.progress = new ProgressSender(parts, this);
   }
 
-  add(held: Held<Job>, untilMs: number): void {
+  add(held: HeldJob<Job>, untilMs: number): void {
     held.untilMs = untilMs;
     this.all.add(held);
     this.#lookAt(untilMs - this.leaseMs * (1 - renewShare));
   }
 
   /** Tells the queue how an attempt has ended, unless its lease is over. */
-  settle(held: Held<Job>, outcome: Outcome): void {
+  settle(held: HeldJob<Job>, outcome: Outcome): void {
     if (!this.all.has(held)) return;
     held.outcome ??= outcome;
     this.#sending ??= this.#send();
   }
 
   /** If the worker's only job is done, lets the caller settle it. Then call `takeBack`. */
-  handOver(): Held<Job> | undefined {
+  handOver(): HeldJob<Job> | undefined {
     const [held] = this.all;
     const isFree = this.all.size === 1 && !this.#isCalling && this.#handedOver === undefined;
     return isFree && held?.outcome === "done" ? (this.#handedOver = held) : undefined;
   }
 
   /** Ends a handover. Without an answer, the job is settled in the usual way. */
-  takeBack(held: Held<Job>, answer: Settled | undefined): void {
+  takeBack(held: HeldJob<Job>, answer: Settled | undefined): void {
     this.#handedOver = undefined;
     if (answer === undefined) this.settle(held, "done");
     else this.#note({ ended: [held], running: [], leave: false }, answer, 0);
@@ -122,7 +122,7 @@ export class Leases<Job extends AnyJob> {
     this.all.clear();
   }
 
-  #lose(held: Held<Job>): void {
+  #lose(held: HeldJob<Job>): void {
     held.onSettled?.("unknown");
     if (!this.all.delete(held) || held.isCancelled) return;
     const blockedMs = Math.round(this.#lateMs);
@@ -161,11 +161,11 @@ export class Leases<Job extends AnyJob> {
   async #renewAside(): Promise<void> {
     if (this.#isRenewingAside) return;
     this.#isRenewingAside = true;
-    let others: Held<Job>[] = [];
+    let others: HeldJob<Job>[] = [];
     const line = { ...this.#parts, onError: () => undefined };
     const terms = { name: "settleJobs", leaseMs: this.leaseMs } as const;
     try {
-      const { answer, sentMs } = await persist(line, terms, () => {
+      const { answer, sentMs } = await retryUntilAnswered(line, terms, () => {
         const ending = new Set([...this.#ending, this.#handedOver]);
         others = [...this.all].filter((held) => !ending.has(held));
         return { ...this.place, renew: others.map(({ lease }) => lease) };
@@ -183,7 +183,7 @@ export class Leases<Job extends AnyJob> {
   async #send(): Promise<void> {
     // Jobs that end in the same turn share a call.
     await nextTurn(this.calls.parts.clock);
-    const isDue = (held: Held<Job>): boolean =>
+    const isDue = (held: HeldJob<Job>): boolean =>
       held.outcome !== undefined && held !== this.#handedOver;
     this.#isCalling = true;
     try {
@@ -201,7 +201,7 @@ export class Leases<Job extends AnyJob> {
   async #call(): Promise<void> {
     let sent: Sent<Job> = { ended: [], running: [], leave: false };
     const terms = { name: "settleJobs", leaseMs: this.leaseMs } as const;
-    const { answer, sentMs } = await persist(this.#parts, terms, () => {
+    const { answer, sentMs } = await retryUntilAnswered(this.#parts, terms, () => {
       for (const held of sent.ended) held.mayBeOver = true;
       // This call names that job too, and either of the two may come first.
       if (this.#handedOver !== undefined) this.#handedOver.mayBeOver = true;
@@ -253,12 +253,12 @@ export class Leases<Job extends AnyJob> {
 
 /** What one try settles and renews. */
 interface Sent<Job extends AnyJob> {
-  readonly ended: readonly Held<Job>[];
-  readonly running: readonly Held<Job>[];
+  readonly ended: readonly HeldJob<Job>[];
+  readonly running: readonly HeldJob<Job>[];
   readonly leave: boolean;
 }
 
-function fieldsOf(sent: Sent<AnyJob>): Omit<SettleRequest, keyof Place> {
+function fieldsOf(sent: Sent<AnyJob>): Omit<SettleRequest, keyof WorkerRef> {
   const { ended, running, leave } = sent;
   return {
     done: ended.filter(({ outcome }) => outcome === "done").map(({ lease }) => lease),

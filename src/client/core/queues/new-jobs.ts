@@ -6,13 +6,13 @@ import { hasRules, ruleNames } from "../../../common/api/job-options.js";
 import { keyConditionsMax } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import { invalid } from "../errors.js";
-import { checkTerms } from "../options/append-options.js";
+import { checkAppendOptions } from "../options/append-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import type { RecordInput } from "../options/record-input.js";
 import { checkRecord } from "../options/record-input.js";
 import type { Delay } from "./delay.js";
 import { withDelay } from "./delay.js";
-import type { JobLog, JobTerms } from "./job-log.js";
+import type { JobAppendOptions, JobLog } from "./job-log.js";
 
 const callNames = ["after", "idempotencyKey", "w", "timeoutMs", "signal"] as const;
 const jobNames = ["key", "headers", "unique", "delayMs", "runAt", ...ruleNames];
@@ -29,7 +29,8 @@ interface OwnOptions extends Delay, Omit<RecordInput, "value"> {
  * Options of `queue.add()`. In `addBatch()`, they are the defaults for each job. See
  * docs/guide/jobs.md.
  */
-export interface AddOptions extends OwnOptions, Pick<JobTerms, (typeof callNames)[number]> {}
+export interface AddOptions
+  extends OwnOptions, Pick<JobAppendOptions, (typeof callNames)[number]> {}
 
 /** A job for `queue.addBatch()`. */
 export interface NewJob<Data> extends OwnOptions {
@@ -45,9 +46,9 @@ export interface CheckedJob {
 }
 
 /** The options that concern the whole append. @throws ProglogError `invalid-request` */
-export function termsOf(options: AddOptions): JobTerms {
+export function appendOptionsOf(options: AddOptions): JobAppendOptions {
   refuseUnknownOptions(options, [...jobNames, ...callNames]);
-  checkTerms(options);
+  checkAppendOptions(options);
   return Object.fromEntries(Object.entries(options).filter(([name]) => !jobNames.includes(name)));
 }
 

@@ -24,7 +24,7 @@ export function blockMsMax(leaseMs: number): number {
   return Math.min(blocking.mostMs, Math.max(blocking.leastMs, leaseMs * blocking.leaseShare));
 }
 
-export class Pace {
+export class Prefetch {
   /** True if a job has failed since the last answer, and no job taken ahead may pass its retry. */
   hasRetry = false;
   /** First attempts that were quick since the last answer. A later one may kill its process. */

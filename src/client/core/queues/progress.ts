@@ -7,11 +7,11 @@
 import { progressText } from "../../../common/api/job-options.js";
 import type { InQueue } from "../../../common/api/queues.js";
 import { sleep } from "../../../common/clock.js";
-import type { FewSet } from "../../../common/few.js";
+import type { SmallSet } from "../../../common/few.js";
 import { parseJson } from "../../../common/text/parse-json.js";
 import type { Calls } from "../calls.js";
-import type { AnyJob, Held } from "./job.js";
-import { isPassing } from "./worker-calls.js";
+import type { AnyJob, HeldJob } from "./job.js";
+import { isTransient } from "./worker-calls.js";
 
 const times = { pauseMs: 250, repeatMs: 2500, callMs: 2000 };
 /** Keeps a call small, so that it doesn't delay renewals on a slow link. */
@@ -26,13 +26,13 @@ export interface ProgressParts {
 interface WorkerLeases {
   readonly calls: Calls;
   readonly place: InQueue & { readonly worker: string };
-  readonly all: FewSet<object>;
+  readonly all: SmallSet<object>;
 }
 
 export class ProgressSender {
   readonly #parts: ProgressParts;
   readonly #leases: WorkerLeases;
-  readonly #values = new Map<Held<AnyJob>, { readonly text: string; dueMs: number }>();
+  readonly #values = new Map<HeldJob<AnyJob>, { readonly text: string; dueMs: number }>();
   #isSending = false;
 
   constructor(parts: ProgressParts, leases: WorkerLeases) {
@@ -41,7 +41,7 @@ export class ProgressSender {
   }
 
   /** @throws ProglogError `invalid-request` */
-  report(held: Held<AnyJob>, value: unknown): void {
+  report(held: HeldJob<AnyJob>, value: unknown): void {
     const text = progressText(value);
     const nowMs = this.#leases.calls.parts.clock.now();
     this.#values.set(held, {
@@ -58,7 +58,7 @@ export class ProgressSender {
     this.#isSending = true;
     while (this.#values.size > 0) {
       await this.#send().catch((error: unknown) => {
-        if (signal.aborted || calls.isClosed || isPassing(error)) return;
+        if (signal.aborted || calls.isClosed || isTransient(error)) return;
         warn("Job progress isn't being recorded. A node or gateway may run an older release.");
       });
       await sleep(calls.parts.clock, times.pauseMs, signal);

@@ -31,8 +31,8 @@ import { checkOffset } from "../options/read-options.js";
 import type { LogLookup } from "../log-lookup.js";
 import { restoreMsMin } from "../loops/bookmark.js";
 import type { Deadline } from "../retries.js";
-import { Adder } from "./adder.js";
-import type { AddedJob, AdderParts } from "./adder.js";
+import { JobProducer } from "./adder.js";
+import type { AddedJob, JobProducerParts } from "./adder.js";
 import type { JobLog, PlainRecord } from "./job-log.js";
 import type { Job, RunningJob } from "./job.js";
 import { waitForJob } from "./job-wait.js";
@@ -106,7 +106,7 @@ const cancelStates = ["delayed", "waiting", "active", "any"] as const;
 /** For each log of a client: the names of the queues that were given the option `results`. */
 const queuesWithResults = new WeakMap<LogLookup, Set<string>>();
 /** For each queue: what a transaction needs to add jobs to it. */
-export const adderParts = new WeakMap<object, AdderParts>();
+export const jobProducerParts = new WeakMap<object, JobProducerParts>();
 
 /**
  * Shares the records of a log among workers, as jobs. `log.queue(name)` returns one.
@@ -121,7 +121,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   readonly #context: Context;
   readonly #records: JobRecords;
   readonly #jobs: JobLog;
-  readonly #adder: Adder;
+  readonly #adder: JobProducer;
   readonly #results: Results | undefined;
   readonly #options: QueueOptions;
   #id: number | undefined;
@@ -153,15 +153,15 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
         this.#log,
         (queuesWithResults.get(this.#log) ?? new Set<string>()).add(name),
       );
-    const parts: AdderParts = {
+    const parts: JobProducerParts = {
       log,
       name,
       context: this.#context,
       isReady: (job) => this.#isReady(job),
       prepare: async (jobs, limits) => this.#prepare(jobs, limits),
     };
-    adderParts.set(this, parts);
-    this.#adder = new Adder(parts);
+    jobProducerParts.set(this, parts);
+    this.#adder = new JobProducer(parts);
   }
 
   /** The settings, with the name of the log of events. @throws ProglogError `invalid-request` */

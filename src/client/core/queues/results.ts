@@ -11,18 +11,18 @@ import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { CallOptions } from "../calls.js";
 import { hasCode, invalid } from "../errors.js";
-import { standsForRemoved } from "../keys/markers.js";
+import { isStubMarker } from "../keys/markers.js";
 import type { Markable } from "../keys/markers.js";
-import { checkMark } from "../loops/bookmark.js";
-import type { Mark } from "../loops/bookmark.js";
+import { checkFingerprint } from "../loops/bookmark.js";
+import type { Fingerprint } from "../loops/bookmark.js";
 import type { RecordValue } from "../options/record-input.js";
 import { checkRecord, json } from "../options/record-input.js";
 import type { Deadline } from "../retries.js";
 import type { JobLog, PlainRecord } from "./job-log.js";
-import type { AnyJob, Held } from "./job.js";
+import type { AnyJob, HeldJob } from "./job.js";
 import { GiveUp } from "./job.js";
-import { isPassing } from "./worker-calls.js";
-import type { StoreTroubles } from "./worker.js";
+import { isTransient } from "./worker-calls.js";
+import type { StoreErrorHandlers } from "./worker.js";
 
 /**
  * A log for job results, from the same client. It accepts `Result` values and returns `Stored`
@@ -107,7 +107,7 @@ export class Results {
    *
    * @throws what fails the attempt, unless the job's signal has aborted.
    */
-  async store(held: Held<AnyJob>, data: unknown, troubles: StoreTroubles): Promise<void> {
+  async store(held: HeldJob<AnyJob>, data: unknown, troubles: StoreErrorHandlers): Promise<void> {
     const { lookup, records } = this.#log;
     const { job } = held;
     if (held.hasAppended || held.outcome === "done") {
@@ -130,7 +130,7 @@ export class Results {
         if (error.outcome === "applied" || (!isFirst && error.code === "job-finished")) return;
         if (error.code === "record-too-large") throw unstorable(error);
         if (ownFaults.includes(error.code)) throw error;
-        if (!isPassing(error)) troubles.onFatal(this.#named(error));
+        if (!isTransient(error)) troubles.onFatal(this.#named(error));
         else if (isFirst) troubles.onError(this.#named(error));
       }
       // A fatal error has aborted the signal.
@@ -163,7 +163,7 @@ export class Results {
     job: (PlainRecord & Markable) | undefined,
     options: CallOptions,
   ): Promise<unknown> {
-    const record = await (job === undefined || standsForRemoved(job)
+    const record = await (job === undefined || isStubMarker(job)
       ? this.#findByOffset(offset, options)
       : this.#findByKey(job, options));
     // The log's transport has made this record, and only it knows the type.
@@ -232,7 +232,7 @@ export class Results {
       }
     } catch (error) {
       if (hasCode(error, "offset-trimmed")) return undefined;
-      if (isPassing(error) || !(error instanceof ProglogError)) throw error;
+      if (isTransient(error) || !(error instanceof ProglogError)) throw error;
       calls.features.refused("findResult", name);
       return "unsure";
     }
@@ -263,16 +263,16 @@ export async function checkSameJob(
   job: PlainRecord & Markable,
   options: CallOptions,
 ): Promise<void> {
-  await checkMark(markOf(job), async (offset) => markOf(await log.read(offset, options)));
+  await checkFingerprint(markOf(job), async (offset) => markOf(await log.read(offset, options)));
 }
 
-function markOf(record: PlainRecord & Markable): Mark {
+function markOf(record: PlainRecord & Markable): Fingerprint {
   const { offset, timestampMs = 0 } = record;
   return {
     offset,
     timestampMs,
     digest: () => record.text(),
-    isRemoved: standsForRemoved(record) || undefined,
+    isRemoved: isStubMarker(record) || undefined,
   };
 }
 

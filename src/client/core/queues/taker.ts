@@ -14,8 +14,8 @@ import type { Settled, Taken } from "../../../common/api/queues.js";
 import { hasCode } from "../errors.js";
 import type { AnyJob } from "./job.js";
 import type { Leases } from "./leases.js";
-import type { WorkerLine } from "./worker-calls.js";
-import { persist } from "./worker-calls.js";
+import type { WorkerContext } from "./worker-calls.js";
+import { retryUntilAnswered } from "./worker-calls.js";
 
 /** The jobs of one answer. */
 export interface Batch extends Pick<Taken, "jobs" | "isLimited"> {
@@ -29,8 +29,8 @@ type WhileWanted = <T>(step: Promise<T>) => Promise<T | undefined>;
 /** How long the leader may hold the call of an idle worker, unless the transport has a limit. */
 const idleMsMax = 20_000;
 
-export class Taker<Job extends AnyJob> {
-  readonly #line: WorkerLine;
+export class JobFetcher<Job extends AnyJob> {
+  readonly #line: WorkerContext;
   readonly #leases: Leases<Job>;
   readonly #workerName: string;
   /** From the last answer. It tells the leader that the list of leases isn't outdated. */
@@ -40,7 +40,7 @@ export class Taker<Job extends AnyJob> {
   /** An idle worker stays with its server. Otherwise, each call would ask for the members. */
   #idleServer: string | undefined;
 
-  constructor(line: WorkerLine, leases: Leases<Job>, workerName: string) {
+  constructor(line: WorkerContext, leases: Leases<Job>, workerName: string) {
     this.#line = line;
     this.#leases = leases;
     this.#workerName = workerName;
@@ -67,7 +67,7 @@ export class Taker<Job extends AnyJob> {
       takeBack();
     };
     const terms = { name: "takeJobs", leaseMs, first: this.#idleServer, onFailure } as const;
-    const call = persist(this.#line, terms, () => {
+    const call = retryUntilAnswered(this.#line, terms, () => {
       // Another try would end the newer call.
       if (isLeftBehind) throw new Error("The worker has made a newer call.");
       const holding = [...all].map(({ lease }) => lease);

@@ -11,7 +11,7 @@ import type { Calls } from "../calls.js";
 import { readRules, withRetries } from "../retries.js";
 import type { Deadline } from "../retries.js";
 
-export interface WorkerLine {
+export interface WorkerContext {
   readonly calls: Calls;
   /** Aborts when the worker has ended. */
   readonly signal: AbortSignal;
@@ -25,11 +25,11 @@ const pauses = { earlyMs: 40, earlyTries: 20, lateMs: 200 };
 const silence = { share: 1 / 5, leastMs: 1000, mostMs: 10_000 };
 
 /** True if a later try may succeed. */
-export function isPassing(error: unknown): boolean {
+export function isTransient(error: unknown): boolean {
   return error instanceof ProglogError && (error.retryable || error.outcome === "unknown");
 }
 
-interface Terms<N> {
+interface RetryOptions<N> {
   readonly name: N;
   readonly leaseMs: number;
   /** The server for the first try; by default, the transport chooses. */
@@ -39,9 +39,9 @@ interface Terms<N> {
 }
 
 /** @throws ProglogError that a retry can't fix; what `requestNow` throws; the signal's reason. */
-export function persist<N extends "takeJobs" | "settleJobs">(
-  { calls, signal, onError }: WorkerLine,
-  { name, leaseMs, first, onFailure }: Terms<N>,
+export function retryUntilAnswered<N extends "takeJobs" | "settleJobs">(
+  { calls, signal, onError }: WorkerContext,
+  { name, leaseMs, first, onFailure }: RetryOptions<N>,
   requestNow: () => In<N>,
 ): Promise<{ readonly answer: Out<N>; readonly sentMs: number; readonly server: string }> {
   const { transport, clock, readTimeoutMs } = calls.parts;
@@ -58,7 +58,7 @@ export function persist<N extends "takeJobs" | "settleJobs">(
         usual.pauseMs(attempt),
       ),
     check: async (error: ProglogError): Promise<void> => {
-      if (!isPassing(error)) return Promise.reject(error);
+      if (!isTransient(error)) return Promise.reject(error);
       onFailure?.();
       if (clock.now() >= lateMs) silenceMs *= 2;
       lateMs = Infinity;

@@ -27,12 +27,12 @@ import { checkTimeout } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
 import { Attempts } from "./attempts.js";
 import type { AnyJob } from "./job.js";
-import { Held } from "./job.js";
+import { HeldJob } from "./job.js";
 import { Leases } from "./leases.js";
-import { blockMsMax, Pace } from "./pace.js";
+import { blockMsMax, Prefetch } from "./pace.js";
 import type { Batch } from "./taker.js";
-import { Taker } from "./taker.js";
-import { isPassing } from "./worker-calls.js";
+import { JobFetcher } from "./taker.js";
+import { isTransient } from "./worker-calls.js";
 
 /** Options of `queue.work()`. */
 export interface WorkOptions<Job = AnyJob> {
@@ -96,7 +96,7 @@ export function processOf({ reader }: JobRecords): string {
 }
 
 /** How a worker hears that a result can't be stored, although its job isn't to blame. */
-export interface StoreTroubles {
+export interface StoreErrorHandlers {
   /** The result is sent again. */
   readonly onError: (error: unknown) => void;
   /** No retry can fix this error. */
@@ -113,9 +113,9 @@ export interface WorkerParts {
   readonly holdAppends?: (() => () => void) | undefined;
   /** Gets what a handler has returned, unless that is undefined. An error fails the attempt. */
   readonly store: (
-    held: Held<AnyJob>,
+    held: HeldJob<AnyJob>,
     value: unknown,
-    troubles: StoreTroubles,
+    troubles: StoreErrorHandlers,
   ) => Promise<void> | undefined;
   /** True if the job holds up its key or is retried, in a queue with priorities. */
   readonly mayFreeUrgent: (job: AnyJob, isRetried?: boolean) => boolean;
@@ -149,7 +149,7 @@ const outageCodes = [
 
 /** The parts of a worker that exist once its queue is found. */
 interface Joined<Job extends AnyJob> {
-  readonly taker: Taker<Job>;
+  readonly taker: JobFetcher<Job>;
   readonly attempts: Attempts<Job>;
   readonly leases: Leases<Job>;
 }
@@ -161,7 +161,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   readonly #clock: Clock;
   readonly #handler: (job: Job) => unknown;
   readonly #options: WorkOptions<Job>;
-  readonly #pace = new Pace();
+  readonly #pace = new Prefetch();
   readonly #ended = new CallAbort();
   readonly #timers: Timer[] = [];
   readonly #releaseAppends: (() => void) | undefined;
@@ -242,7 +242,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
       try {
         return await this.#parts.place({ signal, deadlineMs: clock.now() + readTimeoutMs });
       } catch (error) {
-        if (!isPassing(error)) throw error;
+        if (!isTransient(error)) throw error;
         if (isFirst) this.#report(error);
         // Appends fail in an outage anyway. Any other trouble of the queue must not stop them.
         if (!outageCodes.some((code) => hasCode(error, code))) this.#releaseAppends?.();
@@ -280,7 +280,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
       onError: this.#report,
       onEnd: () => this.#changed(),
     });
-    return (this.#joined = { leases, attempts, taker: new Taker(line, leases, name) });
+    return (this.#joined = { leases, attempts, taker: new JobFetcher(line, leases, name) });
   }
 
   /** A worker without room asks too, for no jobs, because a new leader waits to hear from it. */
@@ -331,7 +331,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
       // An earlier handler may have closed the worker, or blocked the event loop.
       const nowMs = clock.now();
       if (this.#room <= 0 || nowMs >= lastMs) break;
-      const held = new Held<Job>(leases, this.#parts.records.itemOf(record), attempt, lease);
+      const held = new HeldJob<Job>(leases, this.#parts.records.itemOf(record), attempt, lease);
       leases.add(held, batch.untilMs);
       void attempts.run(held, nowMs);
       count += 1;

@@ -24,15 +24,15 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { warnOfLoss } from "../options/record-input.js";
 import type { RecordInput } from "../options/record-input.js";
 import { warnOnce } from "../options/undefined-options.js";
-import type { AdderParts } from "../queues/adder.js";
+import type { JobProducerParts } from "../queues/adder.js";
 import type { Delay } from "../queues/delay.js";
 import { checkJob } from "../queues/new-jobs.js";
 import type { CheckedJob } from "../queues/new-jobs.js";
-import { adderParts } from "../queues/queue.js";
+import { jobProducerParts } from "../queues/queue.js";
 import type { Deadline } from "../retries.js";
 import { LostUpdateCheck } from "./lost-updates.js";
 import { OwnWrites } from "./own-writes.js";
-import type { KeyPlace, ReadMethod, ReadSet, SeenKey } from "./read-set.js";
+import type { KeyHandle, ReadMethod, ReadSet, SeenKey } from "./read-set.js";
 import type { StrayWriteWatch } from "./stray-writes.js";
 import type { Transaction, TransactionWriteOptions } from "./transaction.js";
 
@@ -62,7 +62,7 @@ export class Draft<Records> {
   readonly #parts = new Map<string, Part>();
   readonly #lookups = new Set<LogLookup>();
   /** Jobs whose queues must first be found or created. */
-  readonly #unprepared: { readonly queue: AdderParts; readonly job: CheckedJob }[] = [];
+  readonly #unprepared: { readonly queue: JobProducerParts; readonly job: CheckedJob }[] = [];
   readonly #readEnds: Promise<unknown>[] = [];
   readonly #lostUpdates = new LostUpdateCheck();
   #hasEnded = false;
@@ -148,10 +148,10 @@ export class Draft<Records> {
     }
   }
 
-  #placeOf(log: Keyed, key: string): KeyPlace {
+  #placeOf(log: Keyed, key: string): KeyHandle {
     try {
       const { log: lookup, keyLock, transport } = this.#partsOf(log);
-      const stream = log.stream(key) as KeyPlace["stream"];
+      const stream = log.stream(key) as KeyHandle["stream"];
       return { lookup, key, keyLock, stream, addData: transport.addData };
     } catch (error) {
       // Fail the run even if the function catches this error. Otherwise the transaction would
@@ -172,7 +172,7 @@ export class Draft<Records> {
 
   #add(given: object, data: unknown, options: TransactionWriteOptions): void {
     this.#checkOpen();
-    const queue = adderParts.get(given);
+    const queue = jobProducerParts.get(given);
     if (queue?.log.lookup.calls !== this.#calls)
       throw invalid("tx.add needs a queue from queue(name) of the same client.");
     checkIn(queue.context, () => {

@@ -9,7 +9,7 @@
 import type { KeyReadOptions, KeyState } from "../keys/key-stream.js";
 import type { OwnWrites } from "./own-writes.js";
 import { idOf, ReadSet } from "./read-set.js";
-import type { KeyPlace, ReadCall, ReadMethod } from "./read-set.js";
+import type { KeyHandle, ReadCall, ReadMethod } from "./read-set.js";
 
 interface Prefetch extends ReadCall {
   readonly reads: ReadSet;
@@ -39,7 +39,7 @@ export class GuestReads extends ReadSet {
     this.isLoaded = true;
   }
 
-  override async read(place: KeyPlace, method: ReadMethod): Promise<unknown> {
+  override async read(place: KeyHandle, method: ReadMethod): Promise<unknown> {
     const onEarlyUse = (): void => void (this.needsCommitted = true);
     try {
       if (method === "last") {
@@ -61,7 +61,7 @@ export class GuestReads extends ReadSet {
     }
   }
 
-  async #stored(place: KeyPlace, method: ReadMethod): Promise<unknown> {
+  async #stored(place: KeyHandle, method: ReadMethod): Promise<unknown> {
     const isSame = ({ place: { lookup, key, addData }, method: own }: Prefetch): boolean =>
       own === method && key === place.key && lookup === place.lookup && addData === place.addData;
     // Each result is used once, because the function may change its records.

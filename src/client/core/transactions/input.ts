@@ -13,15 +13,15 @@ import type { CallOptions, Calls } from "../calls.js";
 import { errorIn } from "../error-context.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { AfterStep } from "../options/append-options.js";
-import { heldOf } from "../queues/job.js";
-import type { AnyJob, Held } from "../queues/job.js";
+import { heldJobOf } from "../queues/job.js";
+import type { AnyJob, HeldJob } from "../queues/job.js";
 import type { Deadline } from "../retries.js";
 
 export class Input {
   /** Resolves with the cursor move or job completion, once the transaction may start. */
   readonly step: Promise<AfterStep>;
   readonly #calls: Calls;
-  readonly #held: Held<AnyJob> | undefined;
+  readonly #held: HeldJob<AnyJob> | undefined;
   /**
    * Gates that wait for the appends that were unsettled when `transaction()` was called. They are
    * created at once, so that they exclude later appends, which may be waiting for this transaction.
@@ -34,7 +34,7 @@ export class Input {
   constructor(calls: Calls, after: object, step: Promise<AfterStep>) {
     this.step = step;
     this.#calls = calls;
-    this.#held = heldOf(after);
+    this.#held = heldJobOf(after);
     this.#rivals = [...(this.#held?.appends ?? [])];
     for (const appends of calls.openAppends) this.#earlier.set(appends, appends.gate());
     // Ignore rejections here. A failed gate matters only if the transaction uses the gate's log,

@@ -6,7 +6,7 @@
 import { messageIn } from "../error-context.js";
 import { warnOnce } from "../options/undefined-options.js";
 import { idOf } from "./read-set.js";
-import type { KeyPlace, ReadMethod } from "./read-set.js";
+import type { KeyHandle, ReadMethod } from "./read-set.js";
 
 /** The open reads of a key by method, and what has happened to it so far. */
 interface KeyUse extends Record<ReadMethod, number> {
@@ -18,7 +18,7 @@ export class LostUpdateCheck {
   readonly #keys = new Map<string, KeyUse>();
 
   /** Notes the start of a read. @returns The function to call at its end. */
-  read(place: KeyPlace, method: ReadMethod): () => void {
+  read(place: KeyHandle, method: ReadMethod): () => void {
     const id = idOf(place);
     const use = this.#keys.get(id) ?? { last: 0, read: 0, hasOverlap: false, isJustWritten: false };
     this.#keys.set(id, use);
@@ -28,7 +28,7 @@ export class LostUpdateCheck {
     return () => void (use[method] -= 1);
   }
 
-  write(place: Pick<KeyPlace, "lookup" | "key">): void {
+  write(place: Pick<KeyHandle, "lookup" | "key">): void {
     const use = this.#keys.get(idOf(place));
     if (use?.hasOverlap !== true) return;
     if (use.isJustWritten) {

@@ -14,11 +14,11 @@ import { ProglogError } from "../../../common/errors.js";
 import type { AtomicWire } from "../atomic/atomic-producer.js";
 import { errorIn } from "../error-context.js";
 import type { KeyState } from "../keys/key-stream.js";
-import { tellsOfErasure } from "../keys/markers.js";
+import { isErasureMarker } from "../keys/markers.js";
 import { idOf } from "./read-set.js";
-import type { KeyPlace } from "./read-set.js";
+import type { KeyHandle } from "./read-set.js";
 
-type Place = Pick<KeyPlace, "lookup" | "key">;
+type KeyRef = Pick<KeyHandle, "lookup" | "key">;
 /** Set if another transaction reads the write. It's called if that one uses a missing field. */
 type OnEarlyUse = (() => void) | undefined;
 
@@ -45,19 +45,19 @@ export class OwnWrites {
     this.#wire = wire;
   }
 
-  add(place: Place, write: OwnWrite): void {
+  add(place: KeyRef, write: OwnWrite): void {
     const writes = this.#byKey.get(idOf(place)) ?? [];
     this.#byKey.set(idOf(place), writes);
     writes.push(write);
   }
 
   /** The writes of a key so far, oldest first. */
-  of(place: Place): readonly OwnWrite[] {
+  of(place: KeyRef): readonly OwnWrite[] {
     return this.#byKey.get(idOf(place))?.slice() ?? [];
   }
 
   /** Returns the key's newest write as a record. @throws ProglogError `invalid-value` */
-  last(place: KeyPlace, onEarlyUse?: OnEarlyUse): object | undefined {
+  last(place: KeyHandle, onEarlyUse?: OnEarlyUse): object | undefined {
     const writes = this.#byKey.get(idOf(place)) ?? [];
     for (let at = writes.length - 1; at >= 0; at -= 1) {
       const record = this.#recordOf(
@@ -77,7 +77,7 @@ export class OwnWrites {
    */
   after(
     stored: KeyState<object>,
-    place: KeyPlace,
+    place: KeyHandle,
     writes: readonly OwnWrite[],
     onEarlyUse?: OnEarlyUse,
   ): KeyState<object> {
@@ -98,9 +98,9 @@ export class OwnWrites {
    * Decodes a buffered write into a record. For a typed log, returns undefined if the write is a
    * copy of an erasure's tombstone, because typed reads skip tombstones.
    */
-  #recordOf(place: KeyPlace, write: OwnWrite, onEarlyUse: OnEarlyUse): object | undefined {
+  #recordOf(place: KeyHandle, write: OwnWrite, onEarlyUse: OnEarlyUse): object | undefined {
     const record = this.#wire.decode(write.piece);
-    if (place.addData !== undefined && tellsOfErasure(record)) return undefined;
+    if (place.addData !== undefined && isErasureMarker(record)) return undefined;
     // Clear the placeholder offset, so that a schema error doesn't report it.
     place.addData?.(Object.assign(record, { offset: undefined }) as never);
     this.#defer(record, "offset", { place, onEarlyUse }, (receipt) => offsetIn(receipt, write));
@@ -116,7 +116,7 @@ export class OwnWrites {
   #defer(
     target: object,
     name: string,
-    { place: { lookup, key }, onEarlyUse }: { place: Place; onEarlyUse: OnEarlyUse },
+    { place: { lookup, key }, onEarlyUse }: { place: KeyRef; onEarlyUse: OnEarlyUse },
     valueIn: (receipt: AtomicReceipt) => number,
   ): void {
     let value: number | undefined;

@@ -16,7 +16,7 @@ import type { JobRecords } from "../queues/worker.js";
 
 export type ReadMethod = "last" | "read";
 
-export interface KeyPlace {
+export interface KeyHandle {
   readonly lookup: LogLookup;
   readonly key: string;
   readonly keyLock: KeyLock;
@@ -26,11 +26,11 @@ export interface KeyPlace {
 }
 
 export interface ReadCall {
-  readonly place: KeyPlace;
+  readonly place: KeyHandle;
   readonly method: ReadMethod;
 }
 
-export interface SeenKey extends KeyPlace {
+export interface SeenKey extends KeyHandle {
   readonly version: KeyVersion;
   readonly seenMs: number;
 }
@@ -39,7 +39,7 @@ export interface SeenKey extends KeyPlace {
 const checksMax = 64;
 
 /** Identifies a key within a log. All handles of the log give the same id. */
-export function idOf({ lookup, key }: Pick<KeyPlace, "lookup" | "key">): string {
+export function idOf({ lookup, key }: Pick<KeyHandle, "lookup" | "key">): string {
   return `${lookup.name}/${key}`;
 }
 
@@ -78,7 +78,7 @@ export class ReadSet {
   }
 
   /** @throws the errors of the stream's method. */
-  async read(place: KeyPlace, method: ReadMethod): Promise<unknown> {
+  async read(place: KeyHandle, method: ReadMethod): Promise<unknown> {
     this.calls.push({ place, method });
     const earlierCount = this.#seen.size;
     const note = (version: KeyVersion): void => {

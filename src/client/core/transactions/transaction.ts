@@ -2,17 +2,17 @@
  * The public types of transactions, for both clients. Logs and queues are typed structurally, so
  * that each call infers its types from the log or queue that it gets.
  */
-import type { AppendTerms } from "../options/append-options.js";
+import type { BaseAppendOptions } from "../options/append-options.js";
 import type { RecordInput } from "../options/record-input.js";
 import type { Delay } from "../queues/delay.js";
 
 /** Options of `transaction`. `CursorItem` is a record from a consumer with a cursor. */
-export interface TransactionTerms<CursorItem> {
+export interface BaseTransactionOptions<CursorItem> {
   /**
    * A cursor's record to commit, or a job to finish, atomically with the transaction. This happens
    * even if the transaction writes nothing.
    */
-  readonly after?: AppendTerms<CursorItem>["after"];
+  readonly after?: BaseAppendOptions<CursorItem>["after"];
   /**
    * The timeout for the whole transaction, including retries, in milliseconds. Default: the
    * client's `deliveryTimeoutMs`. A commit that has started may take up to a second longer.

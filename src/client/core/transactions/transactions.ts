@@ -21,7 +21,7 @@ import type { PendingStep } from "../cursors/joined-moves.js";
 import { errorIn } from "../error-context.js";
 import { beforeChange, closedError, hasCode, invalid } from "../errors.js";
 import { contendedError, KeyLock } from "../keys/key-lock.js";
-import { lastTryMs, sideBySideWeight } from "../keys/key-stream.js";
+import { concurrentUpdateWeight, lastTryMs } from "../keys/key-stream.js";
 import type { LogLookup } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkTimeout } from "../options/read-options.js";
@@ -35,9 +35,9 @@ import { Input } from "./input.js";
 import { conflictAt, idOf, ReadSet } from "./read-set.js";
 import type { SeenKey } from "./read-set.js";
 import { StrayWriteWatch, warnOfStrayWrite, watchedTransactionsMax } from "./stray-writes.js";
-import type { Transaction, TransactionTerms } from "./transaction.js";
+import type { BaseTransactionOptions, Transaction } from "./transaction.js";
 
-type Options = TransactionTerms<{ readonly offset: number }>;
+type Options = BaseTransactionOptions<{ readonly offset: number }>;
 type Body<T> = (tx: Transaction) => T | PromiseLike<T>;
 
 interface Sized {
@@ -84,7 +84,9 @@ export class Transactions<Records extends Sized> {
       const input = after && step && new Input(calls, after, step);
       const call = new TransactionCall(calls, this.#shared, options, input);
       const loop = step?.turn?.moves.workload;
-      const [workload, weight] = loop ? [loop, commitWeight] : [this.#workload, sideBySideWeight];
+      const [workload, weight] = loop
+        ? [loop, commitWeight]
+        : [this.#workload, concurrentUpdateWeight];
       workload.add(weight, readiness);
       value = await call.run(fn, watch).finally(() => workload.remove(weight));
       // If `after` is a job, returning undefined tells the worker that nothing was appended. The

@@ -8,7 +8,7 @@
 import type { ProglogError } from "../../../common/errors.js";
 import { messageIn } from "../error-context.js";
 import { hasCode, invalid } from "../errors.js";
-import { tellsOfErasure } from "../keys/markers.js";
+import { isErasureMarker } from "../keys/markers.js";
 import type { Markable } from "../keys/markers.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { JobRecords } from "../queues/worker.js";
@@ -54,13 +54,13 @@ export function warnOfErasure(log: LogLookup): void {
 }
 
 /** Runs the check of a record's value. Resolves with false if `onInvalid` has got the record. */
-export type Fits = (record: object, check: (record: never) => unknown) => Promise<boolean>;
+export type Validator = (record: object, check: (record: never) => unknown) => Promise<boolean>;
 
 /** @returns Undefined without the option `onInvalid`. @throws ProglogError `invalid-request` */
-export function fitsOf(
+export function validatorOf(
   { addData }: Pick<JobRecords, "addData">,
   options: unknown,
-): Fits | undefined {
+): Validator | undefined {
   const { onInvalid } = Object(options) as InvalidOptions<object>;
   if (onInvalid === undefined) return undefined;
   if (typeof onInvalid !== "function") throw invalid("Option onInvalid must be a function.");
@@ -78,7 +78,7 @@ export function fitsOf(
 }
 
 /** Yields those of a group's records that fit, with their `data`. */
-type Sift = <Item extends Markable & { readonly offset: number }>(
+type FilterValid = <Item extends Markable & { readonly offset: number }>(
   items: Iterable<Item>,
 ) => AsyncGenerator<Item, void>;
 
@@ -89,20 +89,20 @@ type Sift = <Item extends Markable & { readonly offset: number }>(
  *
  * @throws ProglogError `invalid-request`
  */
-export function siftingOf<Source extends JobRecords & { readonly untyped?: object }>(
+export function validatedSourceOf<Source extends JobRecords & { readonly untyped?: object }>(
   transport: Source,
   options: object,
   { log, pass }: { readonly log: LogLookup; readonly pass: (offset: number) => void },
-): { readonly source: Source; readonly sift?: Sift } {
+): { readonly source: Source; readonly sift?: FilterValid } {
   const { addData, untyped } = transport;
-  const fits = fitsOf(transport, options);
+  const fits = validatorOf(transport, options);
   const { onErased } = options as TypedConsumeOptions<object>;
   if (onErased !== undefined && addData === undefined)
     throw invalid("Option onErased needs a log with schema or json. Other logs yield tombstones.");
   if ((fits ?? onErased) === undefined || addData === undefined) return { source: transport };
-  const sift: Sift = async function* (items) {
+  const sift: FilterValid = async function* (items) {
     for (const item of items) {
-      if (tellsOfErasure(item)) {
+      if (isErasureMarker(item)) {
         if (onErased === undefined) warnOfErasure(log);
         else await onErased(item);
         pass(item.offset + 1);

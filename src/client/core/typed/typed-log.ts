@@ -12,7 +12,7 @@ import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
 import { failAppend } from "../keys/key-stream.js";
 import type { KeyTerms } from "../keys/key-stream.js";
-import { standsForRemoved, tellsOfErasure } from "../keys/markers.js";
+import { isErasureMarker, isStubMarker } from "../keys/markers.js";
 import type { Markable } from "../keys/markers.js";
 import type { Keyed } from "../keys/table.js";
 import { LogBase, partsOf } from "../log-base.js";
@@ -142,7 +142,7 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
   log: LogLookup,
 ): RecordTransport<WithData<Item, Output>, Input, Terms> {
   const withData = (record: Item): WithData<Item, Output> =>
-    standsForRemoved(record) || tellsOfErasure(record)
+    isStubMarker(record) || isErasureMarker(record)
       ? withoutData(record, values.context)
       : Object.assign(record, { data: values.decode(record) });
   return {
@@ -176,7 +176,7 @@ function* typedGroups<Item extends Kinds["item"], Typed>(
   const each = function* (): Generator<Typed, void> {
     try {
       for (let item = items.next(); item.done !== true; item = items.next()) {
-        if (tellsOfErasure(item.value)) return void stops.push({ next: item.value.offset + 1 });
+        if (isErasureMarker(item.value)) return void stops.push({ next: item.value.offset + 1 });
         yield withData(item.value);
       }
     } catch (error) {

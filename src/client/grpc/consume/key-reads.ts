@@ -8,7 +8,7 @@ import type { Features } from "../../../common/api/features.js";
 import type { KeyRead, KeyReadRequest } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { RecordBatch } from "../../../common/record.js";
-import { isRefusal, mayBeKeptOut } from "../../../wire/call-errors.js";
+import { isRefusal, mayBeMethodBlocked } from "../../../wire/call-errors.js";
 import { hasCode } from "../../core/errors.js";
 import type { FirstRecords } from "../../core/keys/key-stream.js";
 import type { Deadline } from "../../core/retries.js";
@@ -65,7 +65,7 @@ export class KeyReads {
       const node = hedged(this.#nodes.to(address), this.#reads.parts.servers.lookout);
       return await node.call("readKey", request, limits);
     } catch (error) {
-      if (!hasCode(error, "not-found") && !mayBeKeptOut(error)) throw error;
+      if (!hasCode(error, "not-found") && !mayBeMethodBlocked(error)) throw error;
       this.#features.refused("readKey");
       return { batches: [], isWhole: false };
     }

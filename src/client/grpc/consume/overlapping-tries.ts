@@ -7,7 +7,7 @@
 import { linkedAbort } from "../../../common/abort.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { lateError, withOvertime } from "../../../wire/call-terms.js";
+import { lateError, withDeadlineExtension } from "../../../wire/call-terms.js";
 import type { WatchLate } from "../../../wire/call-terms.js";
 import { readRules, withRetries } from "../../core/retries.js";
 import type { Deadline, Route, Try } from "../../core/retries.js";
@@ -51,7 +51,7 @@ export async function withOverlappingTries<T>(
       if (read.signal.aborted || !(error instanceof ProglogError) || isFinal(error)) throw error;
       const isOnItsWay = (): boolean => [...late.keys()].some(isAnswering);
       const failure = (): Error => (error.code === "unavailable" ? (lateFailure ?? error) : error);
-      timer = withOvertime({ clock, isOnItsWay }, limits, () => reject(failure()));
+      timer = withDeadlineExtension({ clock, isOnItsWay }, limits, () => reject(failure()));
     };
     withRetries({ clock, route, rules: readRules }, { ...limits, signal: read.signal }, (to, one) =>
       tryUntilLate({ clock, ask, keep }, to, one),
@@ -79,7 +79,7 @@ function tryUntilLate<T>({ clock, ask, keep }: TryParts<T>, address: string, one
   return new Promise<T>((resolve, reject) => {
     let timer = clock.setTimer(one.timeoutMs, () => {
       // On a thin link, a second answer would only slow the first one down.
-      timer = withOvertime({ clock, isOnItsWay: watchLate() }, one, () => {
+      timer = withDeadlineExtension({ clock, isOnItsWay: watchLate() }, one, () => {
         keep(address, answer);
         reject(lateError(address, { kind: "read", timeoutMs: one.timeoutMs }));
       });

@@ -25,7 +25,7 @@ import { backoffMs } from "../../../common/random.js";
 import { cutOut, isHole } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
 import { unseenError } from "../../core/loops/bookmark.js";
-import type { ReadMark } from "../../core/loops/bookmark.js";
+import type { ReadFingerprint } from "../../core/loops/bookmark.js";
 import { Resumption } from "../../core/loops/resumption.js";
 import { trimmedTo } from "../../core/errors.js";
 import { RecordFinder } from "../../core/find-record.js";
@@ -34,7 +34,7 @@ import { startMaxOf } from "../../core/options/read-options.js";
 import { BatchReader } from "./batch-reader.js";
 import { endOf } from "./log-reads.js";
 import type { LogReads } from "./log-reads.js";
-import { lastMarkOf, markOf } from "./record-mark.js";
+import { fingerprintOf, lastFingerprintOf } from "./record-mark.js";
 
 export interface RangeRequest extends Range {
   /** The offset to stop at. The records before it must exist. Can't be combined with `match`. */
@@ -197,7 +197,7 @@ export class RangeReader {
   #remember(batch: RecordBatch, address: string): void {
     const { follow, signal } = this.#request;
     if (isHole(batch)) return;
-    if (batch.count > 0) this.#resumption.bookmark.note(lastMarkOf(batch));
+    if (batch.count > 0) this.#resumption.bookmark.note(lastFingerprintOf(batch));
     else if (follow && this.#resumption.bookmark.isFarFrom(this.#next)) {
       this.#resumption.bookmark.fetch(this.#next, this.#markReader(address, signal));
     }
@@ -330,13 +330,13 @@ export class RangeReader {
     }
   }
 
-  #markReader(address: string, signal: AbortSignal): ReadMark {
+  #markReader(address: string, signal: AbortSignal): ReadFingerprint {
     // A large record on a slow connection needs more time with each try.
     const timeoutMs = quietMsDefault * 2 ** Math.min(this.#rounds, 5);
     const limits = { timeoutMs, signal, traceparent: this.#request.traceparent };
     return async (offset) => {
       const node = this.#reads.parts.channels.to(address);
-      return markOf(await node.read({ offset, consistency: "linearizable" }, limits));
+      return fingerprintOf(await node.read({ offset, consistency: "linearizable" }, limits));
     };
   }
 

@@ -9,12 +9,12 @@ import { deltaOf } from "../../../common/api/gapped-batch.js";
 import { isStub } from "../../../common/api/removal.js";
 import { decodeFrom, nextRecordPosition, valuePosition } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
-import type { Mark } from "../../core/loops/bookmark.js";
+import type { Fingerprint } from "../../core/loops/bookmark.js";
 
 /** The mark of a record. */
-export function markOf(
+export function fingerprintOf(
   record: Pick<LogRecord, "offset" | "timestampMs" | "value" | "headers">,
-): Mark {
+): Fingerprint {
   const { offset, timestampMs, value } = record;
   if (isStub(record)) return { offset, timestampMs, isRemoved: true };
   const digest = crc32(value);
@@ -22,13 +22,13 @@ export function markOf(
 }
 
 /** The mark of a batch's last record. Its headers are decoded only if it may be a stub. */
-export function lastMarkOf(batch: RecordBatch): Mark {
+export function lastFingerprintOf(batch: RecordBatch): Fingerprint {
   const { records, timestampMs } = batch;
   const last = batch.count - 1;
   let at = 0;
   for (let ordinal = 0; ordinal < last; ordinal += 1) at = nextRecordPosition(records, at);
   const end = nextRecordPosition(records, at);
   const value = records.subarray(valuePosition(records, at, end), end);
-  if (value.length === 0) return markOf(decodeFrom(batch, deltaOf(batch, last), at));
-  return markOf({ offset: batch.offset + deltaOf(batch, last), timestampMs, value });
+  if (value.length === 0) return fingerprintOf(decodeFrom(batch, deltaOf(batch, last), at));
+  return fingerprintOf({ offset: batch.offset + deltaOf(batch, last), timestampMs, value });
 }

@@ -14,8 +14,8 @@ import type { In, Name, Out } from "../../../common/api/operations.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { FewMap } from "../../../common/few.js";
-import { isKeptOut, mayBeKeptOut } from "../../../wire/call-errors.js";
+import { SmallMap } from "../../../common/few.js";
+import { isMethodBlocked, mayBeMethodBlocked } from "../../../wire/call-errors.js";
 import type { Try } from "../../core/retries.js";
 import type { CallLimits, ClientChannels } from "../node-calls.js";
 import type { LeaderWatch } from "./leader-watch.js";
@@ -35,7 +35,7 @@ export class AtomicRequests {
   readonly #clock: Clock;
   readonly #features: Features;
   /** The unsent groups, keyed by server, approximate timeout and logs. */
-  readonly #open = new FewMap<string, Group>();
+  readonly #open = new SmallMap<string, Group>();
 
   constructor(channels: Pick<ClientChannels, "to">, watch: LeaderWatch, clock: Clock) {
     this.#watch = watch;
@@ -51,8 +51,8 @@ export class AtomicRequests {
       if (fits && this.#features.has("sharedAtomics"))
         return await this.#share(server, request, one);
     } catch (error) {
-      if (mayBeKeptOut(error)) this.#features.refused("sharedAtomics");
-      if (!isKeptOut(error)) throw error;
+      if (mayBeMethodBlocked(error)) this.#features.refused("sharedAtomics");
+      if (!isMethodBlocked(error)) throw error;
     }
     return this.#call(server, "produceAtomic", request, one, [request]);
   }

@@ -6,10 +6,10 @@
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { fromServiceError, withoutStranger } from "../../../wire/call-errors.js";
+import { fromServiceError, maskForeignCluster } from "../../../wire/call-errors.js";
 import { describedError } from "../../../wire/described-error.js";
 import { separate } from "../../../wire/log-codec.js";
-import type { BatchRequest, BatchResponse, Together } from "../../../wire/log-codec.js";
+import type { BatchRequest, BatchResponse, Multiplexed } from "../../../wire/log-codec.js";
 import type { ProduceBatchCall, RecordCalls } from "../node-calls.js";
 
 /** Callbacks of a stream. None is called after `ended` or after `drop()`. */
@@ -78,7 +78,7 @@ export class BatchStream {
   }
 
   /** @returns False if the next request should wait until the connection takes more. */
-  send(request: BatchRequest | Together<BatchRequest>): boolean {
+  send(request: BatchRequest | Multiplexed<BatchRequest>): boolean {
     return this.#call.write(request);
   }
 
@@ -92,7 +92,7 @@ export class BatchStream {
   #fail(thrown: unknown): void {
     const described = thrown instanceof ProglogError ? thrown : describedError(thrown);
     if (described !== undefined) {
-      this.#end(withoutStranger(described), described.outcome === "not_applied");
+      this.#end(maskForeignCluster(described), described.outcome === "not_applied");
       return;
     }
     const detail = `The node at ${this.address} ended the stream.`;

@@ -9,8 +9,8 @@
  * Invariant: the watch never gives up on a node that has been the leader for the whole wait.
  */
 import type { Clock, Timer } from "../../../common/clock.js";
-import { FewMap } from "../../../common/few.js";
-import { strangerIn } from "../../../wire/call-errors.js";
+import { SmallMap } from "../../../common/few.js";
+import { foreignClusterIn } from "../../../wire/call-errors.js";
 import type { ClientChannels } from "../node-calls.js";
 import type { Servers } from "../servers.js";
 
@@ -46,7 +46,7 @@ export class LeaderWatch {
   readonly #servers: Servers;
   readonly #nodes: Pick<ClientChannels, "to">;
   readonly #clock: Clock;
-  readonly #waits = new FewMap<Waiter, Wait>();
+  readonly #waits = new SmallMap<Waiter, Wait>();
   /** The nodes that have failed to answer a probe since an append became overdue. */
   readonly #unresponsive = new Set<string>();
   #timer: Timer | undefined;
@@ -149,7 +149,7 @@ export class LeaderWatch {
     } catch (error) {
       if (address !== suspect) this.#unresponsive.add(address);
       else if (!servers.lookout.isBalanced(address)) this.#unresponsive.clear();
-      const stranger = strangerIn(error);
+      const stranger = foreignClusterIn(error);
       if (stranger !== undefined) await servers.follows(address, stranger);
     }
   }

@@ -6,7 +6,7 @@
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { FewMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/few.js";
 import { backoffMs } from "../../../common/random.js";
 import type { Random } from "../../../common/random.js";
 import { isRefusal } from "../../../wire/call-errors.js";
@@ -15,7 +15,7 @@ import type { BatchApplied, BatchResponse } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
 import type { AppendQueue } from "../../core/appends/append-queue.js";
 import type { AppendTransport, Batches } from "../../core/appends/batches.js";
-import type { Lane } from "../../core/appends/lane.js";
+import type { CallTracker } from "../../core/appends/lane.js";
 import { notApplied } from "../../core/errors.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import { copiesMs } from "../../core/producer-pool.js";
@@ -37,7 +37,7 @@ export interface LinkParts {
   /** Used to send a series, and to refresh the token. */
   readonly nodes: Pick<ClientChannels, "to" | "tokens">;
   readonly watch: LeaderWatch;
-  readonly lane: Lane;
+  readonly lane: CallTracker;
   readonly log: LogLookup;
   readonly clock: Clock;
   readonly random: Random;
@@ -82,7 +82,7 @@ export class ProducerLink implements AppendTransport {
   readonly #queue: () => AppendQueue<ProduceCall>;
   #session: Session | undefined;
   /** Batches that wait for an answer on the stream, by the id of their message. */
-  readonly #sent = new FewMap<number, ProduceBatch>();
+  readonly #sent = new SmallMap<number, ProduceBatch>();
   /** Aborts the request of the series in flight, if there is one. */
   #seriesWait: AbortController | undefined;
   /** Batches that were denied once. They get another try, on a stream with a new token. */

@@ -20,8 +20,8 @@ import type { PendingStep } from "../../core/cursors/joined-moves.js";
 import { errorIn } from "../../core/error-context.js";
 import type { Context } from "../../core/error-context.js";
 import { invalid } from "../../core/errors.js";
-import { checkInteger, termNames } from "../../core/options/append-options.js";
-import type { AfterStep, AppendTerms } from "../../core/options/append-options.js";
+import { appendOptionNames, checkInteger } from "../../core/options/append-options.js";
+import type { AfterStep, BaseAppendOptions } from "../../core/options/append-options.js";
 import { noOptions, refuseUnknownOptions } from "../../core/options/known-options.js";
 import { inputOf, warnOfLoss } from "../../core/options/record-input.js";
 import { warnOfStrayWrite } from "../../core/transactions/stray-writes.js";
@@ -41,7 +41,7 @@ import type { LinkParts } from "./producer-link.js";
 export type Receipt = Omit<BatchReceipt, "count">;
 
 /** Options of `produceBatch`, and of `produce`. */
-export interface AppendOptions extends AppendTerms<CursorRecord> {
+export interface AppendOptions extends BaseAppendOptions<CursorRecord> {
   /**
    * The sequence number of this append, for a producer with an `id`. Each append needs a higher
    * number than the previous one. Gaps are allowed.
@@ -91,7 +91,7 @@ export interface ProducerParts extends Omit<LinkParts, "limits"> {
  */
 const messageBytesMax = 18 * 1024 * 1024 - 8192;
 const idBytesMax = 126;
-const appendNames = ["sequence", ...termNames];
+const appendNames = ["sequence", ...appendOptionNames];
 const produceNames = ["key", "headers", ...appendNames];
 const recordNames = ["value", "key", "headers"];
 const isReady = Promise.resolve();
@@ -101,7 +101,10 @@ const isReady = Promise.resolve();
  * because it makes extra promises for each call, and these take more time than the rest of the
  * call.
  */
-export function promised<Result>(call: () => Promise<Result>, context?: Context): Promise<Result> {
+export function rejectOnThrow<Result>(
+  call: () => Promise<Result>,
+  context?: Context,
+): Promise<Result> {
   try {
     return call();
   } catch (error) {
@@ -182,7 +185,7 @@ export class Producer implements AsyncDisposable {
       warnOfLoss(this.#parts.log, value);
       return [contentOf({ value, key: options.key, headers: options.headers })];
     };
-    return promised(() => this.#append(contents, options, receiptOf), this.#parts.log.context);
+    return rejectOnThrow(() => this.#append(contents, options, receiptOf), this.#parts.log.context);
   }
 
   /**
@@ -211,7 +214,7 @@ export class Producer implements AsyncDisposable {
         return contentOfInput(input);
       });
     };
-    return promised(
+    return rejectOnThrow(
       () => this.#append(contents, options, (receipt) => receipt),
       this.#parts.log.context,
     );
@@ -288,7 +291,7 @@ export class Producer implements AsyncDisposable {
     const { after } = Object(options) as AppendOptions;
     if (after === undefined) return this.#send(contents(), options, toResult);
     const send = async (move: Promise<AfterStep>): Promise<BatchReceipt> =>
-      promised(
+      rejectOnThrow(
         () => this.#send(contents(), options, (receipt) => receipt, move),
         this.#parts.log.context,
       );

@@ -11,7 +11,7 @@
 import { inMessages, textBytesOf } from "../../../common/api/append-terms.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { FewMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/few.js";
 import type { BatchId, BatchRequest, BatchResponse } from "../../../wire/log-codec.js";
 import type { RecordChannels } from "../log-channels.js";
 import type { RecordCalls } from "../node-calls.js";
@@ -34,7 +34,7 @@ export class SharedStream extends BatchStream {
   readonly #clock: Clock;
   readonly #openedMs: number;
   readonly #producers = new Set<StreamListener>();
-  readonly #sent = new FewMap<BatchId, Sent>();
+  readonly #sent = new SmallMap<BatchId, Sent>();
   /** The batches to send at the end of this turn of the event loop. */
   #turn: BatchRequest[] = [];
 

@@ -15,7 +15,7 @@
  */
 import { crc32 } from "node:zlib";
 
-import { crc32After } from "../../crc32-after.js";
+import { crc32Combine } from "../../crc32-after.js";
 import { frameBody, frameHeaderBytes, frameKinds } from "../../frame.js";
 import type { FrameHeader } from "../../frame.js";
 import { cutsOf, pieceBytes } from "../../record-cuts.js";
@@ -89,7 +89,7 @@ export class PieceTable {
     const records = frameBody(frame, 0, header);
     const before = crc32(frame.subarray(0, frameHeaderBytes), this.checksum);
     const padding = frame.subarray(frameHeaderBytes + records.length);
-    let checksum = crc32After(before, records, recordsCrc);
+    let checksum = crc32Combine(before, records, recordsCrc);
     if (padding.length > 0) checksum = crc32(padding, checksum);
     this.add({ count, bytes, checksum, body: { records, recordsCrc, timestampMs } });
   }

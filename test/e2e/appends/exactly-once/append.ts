@@ -11,7 +11,7 @@ import { ask, problemOf } from "../../../support/cluster/http-client.js";
 import type { Answer, AskOptions } from "../../../support/cluster/http-client.js";
 import { detailsOf } from "../../../support/cluster/rpc-client.js";
 import type { Message } from "../../../support/cluster/rpc-client.js";
-import type { Front } from "./fronts.js";
+import type { ProxiedNode } from "./fronts.js";
 
 /** How long a node may wait for the commit before it answers that the outcome is unknown. */
 const commitTimeoutMs = 2_000;
@@ -33,7 +33,7 @@ export interface Append {
 export type Form = "json" | "bytes" | "rpc";
 
 /** Where an append is in the log. */
-export interface Place {
+export interface AppendPosition {
   readonly offset: number;
   readonly count: number;
   readonly timestampMs: number;
@@ -44,13 +44,13 @@ export interface Place {
  * tell.
  */
 export type Outcome =
-  | { readonly type: "placed"; readonly place: Place }
+  | { readonly type: "placed"; readonly place: AppendPosition }
   | { readonly type: "never" }
   | { readonly type: "forgotten" };
 
 /** The answer to a copy. `refused` means that neither this copy nor a later one adds anything. */
 export type Told =
-  | { readonly type: "placed"; readonly place: Place; readonly isDuplicate: boolean }
+  | { readonly type: "placed"; readonly place: AppendPosition; readonly isDuplicate: boolean }
   | { readonly type: "refused" }
   | { readonly type: "unknown"; readonly why: string }
   | { readonly type: "again"; readonly why: string };
@@ -76,7 +76,7 @@ export function nameOf({ identity }: Append): string {
 }
 
 /** Sends one copy. */
-export async function send(front: Front, append: Append, form: Form): Promise<Told> {
+export async function send(front: ProxiedNode, append: Append, form: Form): Promise<Told> {
   if (form === "rpc") return sendCall(front, append);
   const { path, ...options } = requestOf(append, form);
   let answer: Answer;
@@ -136,7 +136,7 @@ function toldByError(error: {
   throw new Error(`an append was answered with ${JSON.stringify(error)}`);
 }
 
-async function sendCall(front: Front, { identity, values }: Append): Promise<Told> {
+async function sendCall(front: ProxiedNode, { identity, values }: Append): Promise<Told> {
   if (identity.kind === "key") throw new Error("gRPC has no idempotency keys");
   const request = {
     record: { value: Buffer.from(values[0] ?? "") },
@@ -168,7 +168,7 @@ function toldByCall(error: ServiceError): Told {
 }
 
 /** Asks a node for the outcome of an append. @throws Error if it can't tell at the moment. */
-export async function askOutcome(front: Front, append: Append, form: Form): Promise<Outcome> {
+export async function askOutcome(front: ProxiedNode, append: Append, form: Form): Promise<Outcome> {
   const { identity } = append;
   if (form === "rpc" && identity.kind === "producer") {
     const request = { producer_id: identity.id, sequence: identity.sequence };

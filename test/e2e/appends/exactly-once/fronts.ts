@@ -12,7 +12,7 @@ import { TcpProxy } from "../../../support/cluster/tcp-proxy.js";
 
 const out = { direction: "out" } as const;
 
-export class Front {
+export class ProxiedNode {
   readonly node: NodeProcess;
   /** Where clients reach the node. */
   readonly httpUrl: string;
@@ -33,14 +33,14 @@ export class Front {
   }
 
   /** Prepares the cluster's next node with its proxies, and starts it. */
-  static async start(cluster: TestCluster, flags: readonly string[]): Promise<Front> {
+  static async start(cluster: TestCluster, flags: readonly string[]): Promise<ProxiedNode> {
     const httpPort = await freePort();
     const advertised = ["--advertise-http-addr", `127.0.0.1:${httpPort}`];
     const node = await cluster.prepare([...flags, ...advertised]);
     const http = await TcpProxy.listen(httpPort, portOf(node.httpAddr));
     const rpc = await TcpProxy.listen(await freePort(), portOf(node.rpcAddr));
     node.start();
-    return new Front(node, http, rpc);
+    return new ProxiedNode(node, http, rpc);
   }
 
   /** Delays answers until `heal`. Requests still arrive. */

@@ -7,7 +7,7 @@ import { expect } from "vitest";
 import { until } from "../../../support/cluster/poll.js";
 import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.js";
 import type { Append, Outcome } from "./append.js";
-import type { Front } from "./fronts.js";
+import type { ProxiedNode } from "./fronts.js";
 import { rememberedCount, textOf } from "./workload.js";
 import type { SettledAppend } from "./workload.js";
 
@@ -53,7 +53,7 @@ export interface Repeat extends SettledAppend {
  * answers.
  */
 export async function expectRepeats(
-  fronts: readonly Front[],
+  fronts: readonly ProxiedNode[],
   repeats: readonly Repeat[],
 ): Promise<void> {
   const before = await endOf(fronts);
@@ -67,7 +67,7 @@ export async function expectRepeats(
   expect(await endOf(fronts)).toBe(before);
 }
 
-async function expectRepeat(fronts: readonly Front[], repeat: Repeat): Promise<void> {
+async function expectRepeat(fronts: readonly ProxiedNode[], repeat: Repeat): Promise<void> {
   const { append, outcome, isForgotten } = repeat;
   const first = textOf(outcome);
   await Promise.all(
@@ -89,7 +89,7 @@ async function expectRepeat(fronts: readonly Front[], repeat: Repeat): Promise<v
 
 /** The answer to a repeat, once it's definite. */
 async function told(
-  front: Front,
+  front: ProxiedNode,
   append: Append,
   form: Parameters<typeof send>[2],
 ): Promise<string> {
@@ -103,7 +103,7 @@ async function told(
 }
 
 /** The end of the log, from a node that has confirmed it with the leader. */
-async function endOf([front]: readonly Front[]): Promise<number> {
+async function endOf([front]: readonly ProxiedNode[]): Promise<number> {
   if (front === undefined) throw new Error("there is no node");
   return until("the log's end", async () => {
     const answer = await fetch(`${front.node.httpUrl}/Data?from=latest`, {

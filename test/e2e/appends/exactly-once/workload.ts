@@ -15,8 +15,8 @@ import { HistoryRecorder } from "../../../simulation/history/history.js";
 import type { Chance } from "../../../simulation/history/random.js";
 import { briefly, until } from "../../../support/cluster/poll.js";
 import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.js";
-import type { Append, Form, Identity, Outcome, Place, Told } from "./append.js";
-import type { Front } from "./fronts.js";
+import type { Append, AppendPosition, Form, Identity, Outcome, Told } from "./append.js";
+import type { ProxiedNode } from "./fronts.js";
 
 const copyCount = 4;
 /** How many sequences of one producer nodes remember. */
@@ -64,12 +64,12 @@ export class CopiesWorkload {
   readonly reasons = new Map<string, number>();
   copyCount = 0;
   outcomeCount = 0;
-  readonly #fronts: readonly Front[];
+  readonly #fronts: readonly ProxiedNode[];
   readonly #chance: Chance;
   #isOver = false;
   #loops: Promise<void>[] = [];
 
-  constructor(fronts: readonly Front[], chance: Chance) {
+  constructor(fronts: readonly ProxiedNode[], chance: Chance) {
     this.#fronts = fronts;
     this.#chance = chance;
   }
@@ -160,7 +160,7 @@ export class CopiesWorkload {
     }
   }
 
-  #anyFront(): Front {
+  #anyFront(): ProxiedNode {
     return this.#chance.of(this.#fronts);
   }
 
@@ -169,7 +169,7 @@ export class CopiesWorkload {
   }
 
   /** Sends one copy to one node after another until it has a final answer. */
-  async #insist(underway: Underway, first: Front): Promise<Settled> {
+  async #insist(underway: Underway, first: ProxiedNode): Promise<Settled> {
     const { append } = underway;
     const deadlineMs = performance.now() + settledWithinMs;
     for (let front = first; ; front = this.#anyFront()) {
@@ -192,7 +192,7 @@ export class CopiesWorkload {
     }
   }
 
-  async #attempt(underway: Underway, front: Front): Promise<Told> {
+  async #attempt(underway: Underway, front: ProxiedNode): Promise<Told> {
     const { append, client } = underway;
     const { identity, values } = append;
     const invokedAt = performance.now();
@@ -243,6 +243,6 @@ function expectEqual(append: Append, told: readonly Settled[]): void {
 /** An outcome as text, for comparison. */
 export function textOf(outcome: Outcome): string {
   if (outcome.type !== "placed") return outcome.type;
-  const { offset, count, timestampMs }: Place = outcome.place;
+  const { offset, count, timestampMs }: AppendPosition = outcome.place;
   return `${offset} to ${offset + count - 1} at ${timestampMs}`;
 }

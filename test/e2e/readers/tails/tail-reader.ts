@@ -34,7 +34,7 @@ export function readersOf(
   return readers;
 }
 
-interface Place {
+interface StartPosition {
   readonly nodes: readonly NodeProcess[];
   readonly from: number;
   /** The index of the first node. */
@@ -48,7 +48,7 @@ class RawReader implements TailReader {
   readonly #over = new AbortController();
   readonly #loop: Promise<void>;
 
-  constructor(name: string, follow: Follow, place: Place) {
+  constructor(name: string, follow: Follow, place: StartPosition) {
     this.name = name;
     this.#loop = this.#run(follow, place);
     // `end()` reports an error. Until then, missing records show that a reader has stopped.
@@ -60,7 +60,7 @@ class RawReader implements TailReader {
     await this.#loop;
   }
 
-  async #run(follow: Follow, { nodes, from, at }: Place): Promise<void> {
+  async #run(follow: Follow, { nodes, from, at }: StartPosition): Promise<void> {
     const { signal } = this.#over;
     for (let visit = at; !signal.aborted; visit += 1) {
       const node = nodes[visit % nodes.length];

@@ -14,7 +14,7 @@ import { Caller, describe } from "./caller.js";
 import type { CarelessCall } from "./caller.js";
 import { Pipeline } from "./pipeline.js";
 import type { CarelessPlan } from "./plan.js";
-import { Promises } from "./promises.js";
+import { Guarantees } from "./promises.js";
 
 export function careless(scene: Scene, plan: CarelessPlan): Feature {
   const programs = new CarelessPrograms(scene, plan);
@@ -159,7 +159,7 @@ class CarelessPrograms {
       scene,
       this.#pipelines.flatMap(({ results }) => results),
     );
-    for (const caller of this.#callers.values()) new Promises(scene, this.#plan, caller).judge();
+    for (const caller of this.#callers.values()) new Guarantees(scene, this.#plan, caller).judge();
     for (const [flush, calls] of this.#flushes) {
       const open = calls.find(({ endedAt }) => endedAt > flush.endedAt);
       if (open) scene.world.violate("flush", `flush() didn't wait for ${describe(open)}`);

@@ -9,7 +9,7 @@ import { SimulatedAppends } from "../../../../src/testing/simulated/appends.js";
 import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
 import type { StreamParts } from "../../../../src/testing/simulated/stream.js";
 import { separate } from "../../../../src/wire/log-codec.js";
-import type { BatchRequest, Together } from "../../../../src/wire/log-codec.js";
+import type { BatchRequest, Multiplexed } from "../../../../src/wire/log-codec.js";
 
 const overloaded = produceErrorFrom(new ProglogError("overloaded", "The gateway is busy."));
 
@@ -32,7 +32,7 @@ class GatewayAppends extends SimulatedAppends {
     });
   }
 
-  override write(message: BatchRequest | Together<BatchRequest>): boolean {
+  override write(message: BatchRequest | Multiplexed<BatchRequest>): boolean {
     const { random, faults } = this.#parts.network;
     const together = separate(message).flatMap((batch) => {
       if (batch.isWithdrawn === true || !random.chance(this.#refusalRate))

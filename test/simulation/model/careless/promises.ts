@@ -12,7 +12,7 @@ import type { CarelessPlan } from "./plan.js";
 /** A client looks at its deadlines only every few milliseconds. */
 const slackMs = 15;
 
-export class Promises {
+export class Guarantees {
   readonly #scene: Scene;
   readonly #plan: CarelessPlan;
   readonly #caller: Caller;

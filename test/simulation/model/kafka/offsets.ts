@@ -31,7 +31,7 @@ interface State {
 }
 
 /** A group in one partition. */
-interface Place {
+interface PartitionOffsets {
   readonly states: State[];
   /** The offsets that members have read. */
   readonly read: Set<number>;
@@ -42,7 +42,7 @@ interface Place {
 export class Offsets {
   readonly #scene: Scene;
   readonly #plan: KafkaPlan;
-  readonly #places = new Map<string, Place>();
+  readonly #places = new Map<string, PartitionOffsets>();
   readonly #sent = new Map<string, SentCommit>();
   /** The generation of the last commit that was applied, by group. */
   readonly #applied = new Map<string, number>();
@@ -53,11 +53,11 @@ export class Offsets {
     scene.ledger.cursorWatchers.push((...terms) => this.#note(...terms));
   }
 
-  placeOf(log: TrueLog, group: string): Place {
+  placeOf(log: TrueLog, group: string): PartitionOffsets {
     return this.#place(log.id, cursorNameOf(group));
   }
 
-  #place(log: number, name: string): Place {
+  #place(log: number, name: string): PartitionOffsets {
     const key = `${log}/${name}`;
     const none = { at: 0, offset: -1, note: "", usedMs: 0 };
     const place = this.#places.get(key) ?? { states: [none], read: new Set(), skippedBelow: 0 };

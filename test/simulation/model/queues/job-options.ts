@@ -17,9 +17,9 @@ import type { TrueQueue } from "./queue-ledger.js";
 import type { Runs } from "./runs.js";
 import type { WorkerParts } from "./workers.js";
 
-type Place = Pick<WorkerParts, "handle" | "queue">;
+type QueueRef = Pick<WorkerParts, "handle" | "queue">;
 
-interface Added extends Place {
+interface Added extends QueueRef {
   readonly job: {
     readonly data: string;
     readonly key: string | undefined;
@@ -41,7 +41,7 @@ export class JobOptions {
     this.#plan = plan;
   }
 
-  async add(program: Program, place: Place, anyKey: () => string): Promise<void> {
+  async add(program: Program, place: QueueRef, anyKey: () => string): Promise<void> {
     const { random } = program;
     const unique = random.pick([false, false, true, true, "waiting"] as const);
     const jobs = Array.from({ length: random.pick([1, 2, 4]) }, (_, nth) => {

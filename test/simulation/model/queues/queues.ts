@@ -87,7 +87,7 @@ export function queues(scene: Scene): Feature {
 }
 
 /** A program's object for a queue. */
-type Place = Pick<WorkerParts, "handle" | "queue">;
+type QueueRef = Pick<WorkerParts, "handle" | "queue">;
 
 class Office {
   readonly events: Events;
@@ -136,12 +136,12 @@ class Office {
     return random.chance(badDay.busyRate) ? busyKey : random.pick([twinKey, twinKey, "a1", "b"]);
   }
 
-  any(program: Program): Place {
+  any(program: Program): QueueRef {
     const { random } = program;
     return this.#place(program.anyHandle(), random.pick(this.#plan.names), random.chance(0.2));
   }
 
-  #place(handle: Handle, name: string, isLatest = false): Place {
+  #place(handle: Handle, name: string, isLatest = false): QueueRef {
     const from = isLatest ? "latest" : "earliest";
     return { handle, queue: handle.api.queue(name, { ...this.#plan.settings, from }) };
   }
@@ -205,7 +205,7 @@ class Office {
     await this.events.history(program, place, this.#anyOffset(program, place.handle));
   }
 
-  #start(program: Program, place: Place, isDiligent = false, slowKey?: string): Worker {
+  #start(program: Program, place: QueueRef, isDiligent = false, slowKey?: string): Worker {
     const parts = { scene: this.#scene, runs: this.#runs, plan: this.#plan };
     const { handle, queue: plain } = place;
     const other = this.#plan.hasJobOptions === true && !isDiligent ? program.anyHandle() : handle;
@@ -300,7 +300,7 @@ class Office {
     this.#answers.checkState({ handle, name: queue.name, call }, offset);
   }
 
-  async #change(program: Program, place: Place, values: Partial<QueueSettings>): Promise<void> {
+  async #change(program: Program, place: QueueRef, values: Partial<QueueSettings>): Promise<void> {
     const { handle, queue } = place;
     const what = `change to ${JSON.stringify(values)} of ${queue.name} through ${String(handle)}`;
     const call = program.begin(what, queue.set(values));
@@ -311,7 +311,7 @@ class Office {
   }
 
   /** Looking at jobs must not change their order. */
-  async list(program: Program, { handle, queue }: Place): Promise<void> {
+  async list(program: Program, { handle, queue }: QueueRef): Promise<void> {
     const state = program.random.pick(["dead", "delayed", "delayed"] as const);
     const offsetsOf = async (): Promise<number[]> => {
       const offsets = [];
@@ -341,7 +341,7 @@ class Office {
 
   async order(
     program: Program,
-    { handle, queue }: Place,
+    { handle, queue }: QueueRef,
     type: Order["type"],
     selection: Pick<Order, "offsets" | "key" | "state"> = {},
   ): Promise<void> {
@@ -355,7 +355,7 @@ class Office {
   }
 
   /** @returns false if the call fails. */
-  async status(program: Program, { handle, queue }: Place): Promise<boolean> {
+  async status(program: Program, { handle, queue }: QueueRef): Promise<boolean> {
     const what = `status of ${queue.name} through ${String(handle)}`;
     const { answer, beganAt } = await program.call(what, queue.status());
     if (answer !== undefined) this.#checkCounts(handle, answer.value, beganAt);
@@ -391,7 +391,7 @@ class Office {
   /** Puts a worker on each queue. @returns true once no job is left. */
   async probe(program: Program): Promise<boolean> {
     const live = this.#scene.ledger.queues.live();
-    const placeOf = ({ log, name }: TrueQueue): Place =>
+    const placeOf = ({ log, name }: TrueQueue): QueueRef =>
       this.#place(program.handle(log.name), name);
     // The worker of a deleted queue may serve a new one of that name, and hold up its busy key.
     for (const [queue, { worker }] of this.#finishers) if (!live.includes(queue)) worker.goOn();
@@ -410,7 +410,7 @@ class Office {
   }
 
   /** On a bad day, a job of the busy key runs until the jobs of all other keys are done. */
-  #finish(program: Program, queue: TrueQueue, place: Place): void {
+  #finish(program: Program, queue: TrueQueue, place: QueueRef): void {
     const known = this.#finishers.get(queue);
     // A worker ends at once if its program only knew an earlier log of this name.
     if (known?.worker.hasFailed === false) {
@@ -427,7 +427,7 @@ class Office {
    * Removes only what may rightly hold up a queue: a pause, a low limit, a far due time, too many
    * dead jobs, and a lease that may end before the worker's answer can arrive.
    */
-  async #clear(program: Program, queue: TrueQueue, place: Place): Promise<void> {
+  async #clear(program: Program, queue: TrueQueue, place: QueueRef): Promise<void> {
     const { ledger, world } = this.#scene;
     if (queue.settings.at(-1)?.paused === true)
       await this.#change(program, place, { paused: false });

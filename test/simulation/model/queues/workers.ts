@@ -1,6 +1,6 @@
 /** Workers whose handlers end in every possible way. Each call of a handler is noted in `Runs`. */
 import { partsOf } from "../../../../src/client/core/log-base.js";
-import { GiveUp, heldOf, RetryAfter } from "../../../../src/client/core/queues/job.js";
+import { GiveUp, heldJobOf, RetryAfter } from "../../../../src/client/core/queues/job.js";
 import type { AnyJob } from "../../../../src/client/core/queues/job.js";
 import type { ConsumedRecord } from "../../../../src/client/grpc/record.js";
 import { ProglogError } from "../../../../src/common/errors.js";
@@ -118,7 +118,7 @@ export class Worker {
     const { scene, runs, handle } = this.#parts;
     const { ledger, world } = scene;
     const { offset, key, attempt } = job;
-    const lease = heldOf(job)?.lease ?? "";
+    const lease = heldJobOf(job)?.lease ?? "";
     this.#note(`starts attempt ${attempt} of job ${offset}, key ${key ?? "none"}, lease ${lease}`);
     const queue = ledger.queues.all.get(parseLease(lease)?.queue ?? 0);
     const record = queue?.log.records[offset];

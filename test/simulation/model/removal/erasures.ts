@@ -13,7 +13,7 @@ import type { Handle } from "../handle.js";
 import type { TrueLog, TrueRecord } from "../ledger.js";
 import type { Program } from "../program.js";
 import { eventLogOf, isEventLog } from "../queues/plan.js";
-import type { Traces } from "./traces.js";
+import type { DiskResidue } from "./traces.js";
 
 type State = Erasure["state"];
 const states: readonly State[] = ["pending", "values-removed", "done"];
@@ -26,12 +26,12 @@ interface Progress {
 
 export class Erasures {
   readonly #scene: Scene;
-  readonly #traces: Traces;
+  readonly #traces: DiskResidue;
   readonly #calls: { readonly handle: Handle; readonly key: string; readonly call: Call }[] = [];
   /** By tombstone. */
   readonly #progress = new Map<TrueRecord, Progress>();
 
-  constructor(scene: Scene, traces: Traces) {
+  constructor(scene: Scene, traces: DiskResidue) {
     this.#scene = scene;
     this.#traces = traces;
   }

@@ -14,23 +14,23 @@ import type { Program } from "../program.js";
 import type { People } from "./people.js";
 
 /** A key of a listing, or an offset of a history. */
-type Place = string | number;
+type PagePosition = string | number;
 
 interface Page {
   readonly offsets: readonly number[];
-  readonly next: Place | null;
+  readonly next: PagePosition | null;
 }
 
 /** One listing or history. */
 interface Paging {
   readonly name: string;
   readonly limit: number;
-  readonly ask: (log: ReplicatedLog, start: Place | undefined) => Promise<Page>;
+  readonly ask: (log: ReplicatedLog, start: PagePosition | undefined) => Promise<Page>;
   /** All that it would have after an entry, in order. */
   readonly recordsAt: (index: number) => readonly TrueRecord[];
-  readonly placeOf: (record: TrueRecord) => Place;
+  readonly placeOf: (record: TrueRecord) => PagePosition;
   /** Negative if `one` comes first. */
-  readonly compare: (one: Place, other: Place) => number;
+  readonly compare: (one: PagePosition, other: PagePosition) => number;
 }
 
 const start = "a".repeat(wideKeys.startBytes);
@@ -78,7 +78,7 @@ export async function readErased(
 function listingOf({ random }: Program, log: TrueLog): Paging {
   const keyPrefix = random.pick(["", "", "", "a", "a1", start]);
   const request = { keyPrefix, reverse: random.chance(0.5), limit: random.pick([1, 2, 4, 100]) };
-  const compare = (one: Place, other: Place): number =>
+  const compare = (one: PagePosition, other: PagePosition): number =>
     Buffer.from(String(one)).compare(Buffer.from(String(other))) * (request.reverse ? -1 : 1);
   return {
     name: `listing ${JSON.stringify(request)}`,
@@ -125,7 +125,7 @@ function historyOf(
   };
 }
 
-function pageOf(page: { records: readonly { offset: number }[]; next: Place | null }): Page {
+function pageOf(page: { records: readonly { offset: number }[]; next: PagePosition | null }): Page {
   return { offsets: page.records.map(({ offset }) => offset), next: page.next };
 }
 
@@ -161,8 +161,8 @@ async function readPages(
   const { log, name, placeOf, compare } = paging;
   const { random } = program;
   const firstIndex = ledger.state.appliedIndex;
-  const seen: Place[] = [];
-  let after: Place | undefined;
+  const seen: PagePosition[] = [];
+  let after: PagePosition | undefined;
   for (let nth = 0; nth < pagesMax && !program.isStopped; nth += 1) {
     const [{ host }, from] = [random.pick(world.nodes), ledger.state.appliedIndex];
     const what = `${name} of ${String(log)} after ${after ?? "the start"} at ${host}`;
@@ -203,7 +203,7 @@ async function readPages(
 function isPageAt(
   { recordsAt, placeOf, compare, limit }: Paging,
   index: number,
-  { offsets, after, next }: Page & { readonly after: Place | undefined },
+  { offsets, after, next }: Page & { readonly after: PagePosition | undefined },
 ): boolean {
   if (next !== null && after !== undefined && compare(after, next) >= 0) return false;
   const wanted = recordsAt(index)
@@ -213,7 +213,7 @@ function isPageAt(
 }
 
 /** The keys or offsets that were there at each of these moments. */
-function lastingPlaces({ recordsAt, placeOf }: Paging, moments: readonly number[]): Place[] {
+function lastingPlaces({ recordsAt, placeOf }: Paging, moments: readonly number[]): PagePosition[] {
   const [first = [], ...later] = moments.map((index) => recordsAt(index).map(placeOf));
   return first.filter((place) => later.every((places) => places.includes(place)));
 }

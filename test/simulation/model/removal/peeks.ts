@@ -8,7 +8,7 @@ import type { TrueLog, TrueRecord } from "../ledger.js";
 import type { Program } from "../program.js";
 import { valueOf } from "./names.js";
 
-export async function peek({ world }: Scene, program: Program): Promise<void> {
+export async function readLocally({ world }: Scene, program: Program): Promise<void> {
   const { random } = program;
   const log = program.anyHandle().likelyLog;
   const { host } = random.pick(world.nodes);
@@ -48,7 +48,10 @@ export async function peek({ world }: Scene, program: Program): Promise<void> {
 }
 
 /** Reads as a table does that has followed this node. It must never pass a purged tombstone. */
-export function peekAtTombstones({ world, ledger }: Scene, { name, life }: SimulatedNode): void {
+export function readTombstonesLocally(
+  { world, ledger }: Scene,
+  { name, life }: SimulatedNode,
+): void {
   if (life === undefined) return;
   const { logs, replica } = life.core;
   for (const log of ledger.liveLogs()) {

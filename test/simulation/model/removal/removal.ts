@@ -3,25 +3,25 @@
  * and segments.ts what it leaves on the disks. After the faults, a quorum must end each compaction,
  * and the whole cluster each erasure.
  */
-import { eraseBallast } from "../../room/ballast.js";
+import { eraseFromFillerLog } from "../../room/ballast.js";
 import type { Feature, Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
 import { backUp } from "./backups.js";
 import { Erasures } from "./erasures.js";
 import { pageActions, readErased } from "./pages.js";
-import { peek, peekAtTombstones } from "./peeks.js";
+import { readLocally, readTombstonesLocally } from "./peeks.js";
 import { People } from "./people.js";
 import { checkRemovals } from "./rules.js";
 import { Segments } from "./segments.js";
 import { Tables } from "./tables.js";
-import { Traces } from "./traces.js";
+import { DiskResidue } from "./traces.js";
 
 export function removal(scene: Scene): Feature {
   const { ledger, world } = scene;
   const plan = world.plan.model?.removal;
   if (plan === undefined) return { actions: {} };
-  const traces = new Traces();
+  const traces = new DiskResidue();
   const erasures = new Erasures(scene, traces);
   const tables = new Tables(scene);
   const segments = new Segments(scene);
@@ -31,7 +31,7 @@ export function removal(scene: Scene): Feature {
     checkRemovals(world, records);
   };
   ledger.removals.onWiped = (state) => erasures.noteWipe(state);
-  world.onInstall = (node) => peekAtTombstones(scene, node);
+  world.onInstall = (node) => readTombstonesLocally(scene, node);
   const operator = new Operator(scene, { erasures, people, segments });
   const compact = async (program: Program): Promise<void> => operator.compactAny(program);
   const save = async (program: Program): Promise<void> => backUp(scene, program);
@@ -46,14 +46,14 @@ export function removal(scene: Scene): Feature {
       open: { weight: 20, isEssential: true, run: async (program) => tables.open(program) },
       away: { weight: 30, run: away },
       compare: { weight: 4, run: async (program) => tables.checkAny(program) },
-      peek: { weight: 15, run: async (program) => peek(scene, program) },
+      peek: { weight: 15, run: async (program) => readLocally(scene, program) },
       ...pageActions(scene, people),
       ...(plan.hasBackups && {
         backUp: { weight: 20, isLong: true, isEssential: true, run: save },
       }),
     },
     accompany: async (program) => {
-      if (world.plan.diskBytes !== undefined) await eraseBallast(scene, program, erasures);
+      if (world.plan.diskBytes !== undefined) await eraseFromFillerLog(scene, program, erasures);
     },
     watch: () => traces.watch(),
     probe: async (program) => {

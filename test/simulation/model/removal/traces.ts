@@ -10,7 +10,7 @@ import { plainOf } from "../../durable-image.js";
 import type { TrueRecord } from "../ledger.js";
 import { markersIn } from "./names.js";
 
-export class Traces {
+export class DiskResidue {
   /** The markers that no member may have, and the tombstone of the erasure that says so. */
   readonly #forbidden = new Map<string, TrueRecord>();
   /** The highest index of an entry with each marker, in any node's Raft log, committed or not. */

@@ -6,7 +6,7 @@ import { expect } from "vitest";
 
 import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { SlotHost } from "../../../../src/agent/slots/slot-host.js";
-import type { SlotNode, Tenancy } from "../../../../src/agent/slots/slot-host.js";
+import type { SlotAssignment, SlotNode } from "../../../../src/agent/slots/slot-host.js";
 import { Volume } from "../../../../src/agent/slots/volume.js";
 import { present } from "../../../../src/common/assert.js";
 import { sleep } from "../../../../src/common/clock.js";
@@ -215,7 +215,7 @@ export class Replica {
     return { ...user.at(`${slot}/data`), crash } as unknown as SimulatedDisk;
   }
 
-  async #start({ slot, isGuest, mayForm, signal }: Tenancy): Promise<Tenant> {
+  async #start({ slot, isGuest, mayForm, signal }: SlotAssignment): Promise<Tenant> {
     const world = this.#world;
     const name = isGuest ? `guest${(world.hostCount += 1)}` : this.name;
     const addresses = { rpcAddr: `${name}:8400`, httpAddr: `${name}:5000`, join: [service] };

@@ -1,7 +1,7 @@
 /** A simulated disk that several processes share, with a lock for each of its directories. */
 import { DiskError } from "../../../../src/storage/disk/disk.js";
 import type { Disk, DiskFile } from "../../../../src/storage/disk/disk.js";
-import { ReadAges } from "../../../../src/storage/disk/read-ages.js";
+import { ReadLatency } from "../../../../src/storage/disk/read-ages.js";
 import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 
 const never = async <T>(): Promise<T> => new Promise<T>(() => undefined);
@@ -48,7 +48,7 @@ export class DiskUser {
     const opening = (name: "open" | "create") => async (path: string) =>
       this.#file(await this.#call(name, full(path), async () => disk[name](full(path))));
     return {
-      readAges: new ReadAges(),
+      readAges: new ReadLatency(),
       open: opening("open"),
       create: opening("create"),
       list: async (path) => this.#call("list", path, async () => disk.list(full(path))),

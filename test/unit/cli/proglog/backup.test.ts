@@ -8,9 +8,9 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { UsageError } from "../../../../src/common/usage-error.js";
 import {
   keepBackup,
+  locationOf,
   openBackup,
-  placeOf,
-  telling,
+  withDiskErrors,
 } from "../../../../src/cli/proglog/backup/backup-place.js";
 import { BackupProgress, roundBytes } from "../../../../src/cli/proglog/backup/backup-progress.js";
 import { backupOptions } from "../../../../src/cli/proglog/backup/backup.js";
@@ -46,7 +46,7 @@ const batch: RecordBatch = {
 };
 
 async function writeBackup(path: string): Promise<BackupSummary> {
-  return keepBackup(placeOf(path), systemRandom, async (sink) => {
+  return keepBackup(locationOf(path), systemRandom, async (sink) => {
     const origin = { clusterId: "old", startOffset: 10, takenMs: 5 };
     const writer = new BackupWriter(sink, systemRandom, origin, { kind: "log", log: undefined });
     await writer.add(batch);
@@ -159,16 +159,18 @@ describe("a backup's path", () => {
   });
 
   test("can't be a directory, or be in a missing one", async () => {
-    expect(() => placeOf(directory)).toThrow("is a directory");
+    expect(() => locationOf(directory)).toThrow("is a directory");
     const missing = join(directory, "missing");
-    expect(() => placeOf(join(missing, "a.backup"))).toThrow(`There is no directory ${missing}.`);
+    expect(() => locationOf(join(missing, "a.backup"))).toThrow(
+      `There is no directory ${missing}.`,
+    );
     await expect(openBackup(directory)).rejects.toThrow(UsageError);
   });
 
   test("in a directory that was deleted fails the command, without an unknown outcome", async () => {
-    const place = placeOf(join(directory, "f"));
+    const place = locationOf(join(directory, "f"));
     rmSync(directory, { recursive: true });
-    const writing = telling("f", async () =>
+    const writing = withDiskErrors("f", async () =>
       keepBackup(place, systemRandom, async () => undefined),
     );
     const error: unknown = await writing.catch((thrown: unknown) => thrown);
@@ -181,7 +183,7 @@ describe("a backup's path", () => {
     ["caf\uFFFD", "isn't UTF-8"],
     ["new/", "is a directory"],
   ])("can't end with the name %s", (name, reason) => {
-    expect(() => placeOf(`${directory}/${name}`)).toThrow(reason);
+    expect(() => locationOf(`${directory}/${name}`)).toThrow(reason);
   });
 });
 

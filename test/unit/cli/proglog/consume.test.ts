@@ -7,14 +7,14 @@ import { Writable } from "node:stream";
 import { expect, test } from "vitest";
 
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import type { ProglogSurroundings } from "../../../../src/cli/proglog/surroundings.js";
+import type { ProglogContext } from "../../../../src/cli/proglog/surroundings.js";
 import type { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.js";
 import { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
 import { ConsumedRecord } from "../../../../src/client/grpc/record.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
-import { HandClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/hand-clock.js";
 import { runWith } from "./run-with.js";
 import type { Ended } from "./run-with.js";
 
@@ -44,7 +44,7 @@ class Jobs {
 async function runOn(
   jobs: Jobs,
   args: readonly string[] = [],
-  parts: Partial<ProglogSurroundings> = {},
+  parts: Partial<ProglogContext> = {},
 ): Promise<Ended> {
   const client = { endOffset: jobs.endOffset.bind(jobs), consume: jobs.consume.bind(jobs) };
   return runWith(client, ["consume", "--cursor", "x", ...args], parts);
@@ -99,7 +99,7 @@ test("the command ends only after its cursor has been moved, and fails if that f
 async function readingWith(
   consume: (options: ConsumeOptions) => AsyncGenerator<ConsumedRecord>,
   args: readonly string[],
-  parts: Partial<ProglogSurroundings> = {},
+  parts: Partial<ProglogContext> = {},
 ): Promise<Ended> {
   const client = { endOffset: async () => 3, consume };
   return runWith(client, ["consume", ...args], parts);
@@ -168,7 +168,7 @@ async function* oneRecord({ signal }: ConsumeOptions): AsyncGenerator<ConsumedRe
 }
 
 test("a command without --follow fails if nothing arrives for as long as --timeout", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   let take = (): void => undefined;
   const stdout = new Writable({ write: (_chunk, _encoding, done) => void (take = done) });
   let ended: Ended | undefined;
@@ -187,7 +187,7 @@ test("a command without --follow fails if nothing arrives for as long as --timeo
 });
 
 test("a long search shows how far it has come, and that keeps it from timing out", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const consume = async function* (options: ConsumeOptions): AsyncGenerator<ConsumedRecord> {
     for (const offset of [1, 2, 3]) {
       await sleep(clock, 8000, options.signal);
@@ -211,7 +211,7 @@ test("a long search shows how far it has come, and that keeps it from timing out
 });
 
 test("the wait for a cursor that another reader has isn't limited by --timeout", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   let claim = (): void => undefined;
   const claimed = new Promise<void>((resolve) => (claim = resolve));
   const consume = async function* ({ signal }: ConsumeOptions): AsyncGenerator<ConsumedRecord> {

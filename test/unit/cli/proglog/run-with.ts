@@ -4,7 +4,7 @@ import { PassThrough, Readable } from "node:stream";
 import { expect } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import type { ProglogSurroundings } from "../../../../src/cli/proglog/surroundings.js";
+import type { ProglogContext } from "../../../../src/cli/proglog/surroundings.js";
 import type { Client } from "../../../../src/client/client.js";
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
 
@@ -19,7 +19,7 @@ export interface Ended {
 export async function runWith(
   client: object,
   args: readonly string[],
-  parts: Partial<ProglogSurroundings> = {},
+  parts: Partial<ProglogContext> = {},
 ): Promise<Ended> {
   const complaints: string[] = [];
   const whole = {
@@ -41,7 +41,7 @@ export function surroundingsOf(
   client: Client,
   complaints: string[],
   stdout: PassThrough,
-): ProglogSurroundings {
+): ProglogContext {
   const never = new Promise<never>(() => undefined);
   return {
     env: {},

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import type { ProglogSurroundings } from "../../../../src/cli/proglog/surroundings.js";
+import type { ProglogContext } from "../../../../src/cli/proglog/surroundings.js";
 import { ClientLog } from "../../../../src/client/grpc/client-log.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, startNode } from "../../../../src/index.js";
@@ -49,7 +49,7 @@ afterAll(async () => {
   rmSync(dataDir, { recursive: true, force: true });
 });
 
-async function run(line: string, parts: Partial<ProglogSurroundings> = {}): Promise<Ended> {
+async function run(line: string, parts: Partial<ProglogContext> = {}): Promise<Ended> {
   const complaints: string[] = [];
   const stdout = new PassThrough({ highWaterMark: 2 ** 26 });
   const usual = surroundingsOf(new Client({ servers: [node.rpcAddr] }), complaints, stdout);

@@ -19,7 +19,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { Session } from "../../../../src/cli/proglog/command.js";
 import { refuseMissing } from "../../../../src/cli/proglog/work/executable.js";
 import { passLines } from "../../../../src/cli/proglog/work/job-output.js";
-import { outletsOf } from "../../../../src/cli/proglog/work/outlet.js";
+import { sharedOutputsOf } from "../../../../src/cli/proglog/work/outlet.js";
 import { Program } from "../../../../src/cli/proglog/work/program.js";
 import { systemClock as clock } from "../../../../src/common/system.js";
 import { read } from "../../../repo/tidy/tree.js";
@@ -34,7 +34,7 @@ function outletsInto(written: string[]) {
     setImmediate(done);
   };
   const surroundings = { terminals: {}, stdout: { write }, writeError: write };
-  return outletsOf(surroundings as never, () => expect.unreachable());
+  return sharedOutputsOf(surroundings as never, () => expect.unreachable());
 }
 
 function temporaryFolder(): string {

@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import type { Client } from "../../../../src/client/client.js";
 import { OpenAppends } from "../../../../src/client/core/appends/append-order.js";
 import { partsOf } from "../../../../src/client/core/log-base.js";
-import { Held } from "../../../../src/client/core/queues/job.js";
-import type { AnyJob, Holder } from "../../../../src/client/core/queues/job.js";
+import { HeldJob } from "../../../../src/client/core/queues/job.js";
+import type { AnyJob, LeaseHolder } from "../../../../src/client/core/queues/job.js";
 import { refusal } from "../grpc/fake-cluster.js";
 import { watch } from "../grpc/hand-nodes.js";
 import { range, simulated, textsOf } from "../pipelines/scene.js";
@@ -13,7 +13,7 @@ import { scripted } from "./scripted.js";
 
 function jobOf(client: Client): AnyJob {
   const holder = { calls: partsOf(client).calls, place: { log: "a", name: "q" }, all: new Set() };
-  const held = new Held(holder as unknown as Holder, { offset: 0 }, 1, "lease");
+  const held = new HeldJob(holder as unknown as LeaseHolder, { offset: 0 }, 1, "lease");
   holder.all.add(held);
   return held.job;
 }

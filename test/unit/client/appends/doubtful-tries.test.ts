@@ -2,15 +2,15 @@
 import { expect, test, vi } from "vitest";
 
 import { partsOf } from "../../../../src/client/core/log-base.js";
-import { openDesk, timestamp } from "../fetch/http-desk.js";
+import { manualHttp, timestamp } from "../fetch/http-desk.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { ManualNodes, watch } from "../grpc/hand-nodes.js";
 import { turns } from "../hand-clock.js";
 
 const unknown = { outcome: "unknown" };
 
 async function knownDesk() {
-  const desk = openDesk();
+  const desk = manualHttp();
   const { client, next } = desk;
   const [a, b] = [client.log("a"), client.log("b")];
   for (const [nth, log] of [a, b].entries()) {
@@ -24,7 +24,7 @@ async function knownDesk() {
 test.each(["never", "unknown", "applied"] as const)(
   "an atomic append is ruled out in a log that it writes, whose answer is %s",
   async (type) => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const outcome = vi.fn().mockResolvedValue({ type });
     const produceAtomics = vi
       .fn()
@@ -107,7 +107,7 @@ test.each([
 test.each([{ expectedOffset: 0 }, { w: 3 }, { ifUnchanged: { k: 0 } }])(
   "a call with a key and %j doesn't lose that term in a series",
   async (term) => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const produceSeries = vi.fn();
     nodes.calls = () => ({ produceSeries, findLog: vi.fn().mockResolvedValue({ keys: true }) });
     const producer = nodes.client().producer();
@@ -122,7 +122,7 @@ test.each([{ expectedOffset: 0 }, { w: 3 }, { ifUnchanged: { k: 0 } }])(
 
 /** A client whose cluster is at position 5, until `rise` takes it to 9. */
 async function rising(limits = {}) {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   let position = 5;
   nodes.calls = () => ({
     status: async () => ({ ...nodes.status(), position }),
@@ -197,7 +197,7 @@ test.each(["k", "kl"])(
 );
 
 test("an append outlasts a lookup of its log that runs out of time", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const findLog = vi.fn().mockRejectedValue(refusal("unavailable"));
   const read = vi
     .fn()
@@ -211,7 +211,7 @@ test("an append outlasts a lookup of its log that runs out of time", async () =>
 });
 
 test("a series leaves out an aborted call, and keeps the limit of an append", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const produceSeries = vi.fn().mockResolvedValue([]);
   nodes.calls = () => ({ produceSeries });
   const [client, stop] = [nodes.client({ batchRecordsMax: 2 }), new AbortController()];
@@ -228,7 +228,7 @@ test("a series leaves out an aborted call, and keeps the limit of an append", as
 });
 
 test("a producer with an id refuses a key, which would replace its sequence", async () => {
-  const producer = new HandNodes().client().producer({ id: "till", sequence: 1 });
+  const producer = new ManualNodes().client().producer({ id: "till", sequence: 1 });
   const call = watch(producer.produce("x", { idempotencyKey: "k" }));
   await turns();
   expect(call.end).toMatchObject({ code: "invalid-request" });

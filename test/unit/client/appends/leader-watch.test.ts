@@ -1,11 +1,11 @@
 /** How `Client` notices a node that hangs, without giving a slow leader more work. */
 import { expect, test } from "vitest";
 
-import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { ManualNodes, watch } from "../grpc/hand-nodes.js";
 import { simulated } from "../pipelines/scene.js";
 
 test("all waiting appends share local questions to followers, with growing pauses", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   for (let nth = 0; nth < 10; nth += 1) watch(client.producer().produce("x"));
   await nodes.clock.advance(1);
@@ -27,7 +27,7 @@ test.each([
   ["silence behind a load balancer", { term: 1, nodeCount: 2 }, 2],
   ["silence behind a tunnel", { term: 1, nodeCount: 1 }, 1],
 ])("through one address, %s with %j leads to %i streams", async (_, { term, nodeCount }, count) => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   let turn = 0;
   nodes.calls = () => ({
     status: async () => ({ ...nodes.status(), node: { id: `${turn++ % nodeCount}`, name: "" } }),

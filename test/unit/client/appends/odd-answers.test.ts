@@ -4,14 +4,14 @@ import { expect, test, vi } from "vitest";
 import { restoreMsMin } from "../../../../src/client/core/loops/bookmark.js";
 import { seriesCountMax } from "../../../../src/common/api/series.js";
 import { refusedWith } from "../../../support/refused.js";
-import { openDesk } from "../fetch/http-desk.js";
+import { manualHttp } from "../fetch/http-desk.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { ManualNodes, watch } from "../grpc/hand-nodes.js";
 import { range, simulated } from "../pipelines/scene.js";
 import { all } from "../queues/cluster.js";
 
 test("HTTP: a server without atomic appends is called too old", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const call = watch(client.produceAtomic([{ log: client, records: ["x"] }]));
   const asked = await next();
   expect(asked.line).toBe("a POST /appends");
@@ -23,7 +23,7 @@ test.each([
   [404, "not_applied"],
   [502, "unknown"],
 ])("HTTP: a proxy's %i to a series counts as %s", async (status, outcome) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   watch(client.produce("first"));
   await (await next()).accept();
   const [call] = ["k", "l"].map((idempotencyKey) => watch(client.produce("x", { idempotencyKey })));
@@ -35,7 +35,7 @@ test.each([
 });
 
 test("an atomic append whose parts together are over 16 MiB isn't sent", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const produceAtomics = vi.fn();
   nodes.calls = () => ({ produceAtomics });
   const client = nodes.client();
@@ -49,7 +49,7 @@ test("an atomic append whose parts together are over 16 MiB isn't sent", async (
 });
 
 test("a series that is under way stays in doubt if its stream is refused", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const produceSeries = vi.fn(
     async () =>
       new Promise<never>((_, reject) => {
@@ -71,7 +71,7 @@ test("a series that is under way stays in doubt if its stream is refused", async
 });
 
 test("a client remembers the position of more keys in doubt than a series has", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   const producer = client.producer();
   const sinceOf = async (idempotencyKey: string, error = refusal("outcome-unknown")) => {
@@ -93,10 +93,10 @@ test("a client remembers the position of more keys in doubt than a series has", 
 test.each([null, "other", "refusing"])(
   "a waiting append doesn't follow a node of the cluster %s",
   async (clusterId) => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const call = watch(nodes.client().produce("x"));
     await nodes.clock.advance(1);
-    const strangers = Object.assign(new HandNodes(), { leader: "b:1", term: 9 });
+    const strangers = Object.assign(new ManualNodes(), { leader: "b:1", term: 9 });
     const status = vi.fn(async () => {
       if (clusterId !== "refusing") return { ...strangers.status(), clusterId };
       throw refusal("unavailable", {

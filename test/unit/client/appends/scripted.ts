@@ -1,9 +1,9 @@
 /** Both clients, with servers that answer each try of an append as a test has listed. */
 import type { Client } from "../../../../src/client/client.js";
 import { ProglogError } from "../../../../src/common/errors.js";
-import { openDesk } from "../fetch/http-desk.js";
-import { HandNodes } from "../grpc/hand-nodes.js";
-import type { HandClock } from "../hand-clock.js";
+import { manualHttp } from "../fetch/http-desk.js";
+import { ManualNodes } from "../grpc/hand-nodes.js";
+import type { ManualClock } from "../hand-clock.js";
 
 /** For the client, a lost request and a lost answer look the same. Over gRPC, so does a 502. */
 type Failure = ProglogError | "lost" | "bad gateway";
@@ -65,7 +65,7 @@ function serversOf(replies: readonly Reply[]) {
 
 export type Scripted = ReturnType<typeof serversOf>["state"] & {
   readonly client: Client;
-  readonly clock: HandClock;
+  readonly clock: ManualClock;
 };
 
 interface Options {
@@ -73,7 +73,7 @@ interface Options {
 }
 
 function overGrpc(replies: readonly Reply[], options: Options = {}): Scripted {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const { append, outcome, state } = serversOf(replies);
   const call = async (sent: Try, signal: Signal): Promise<void> => {
     const end = await append(sent, signal);
@@ -125,7 +125,7 @@ function overHttp(replies: readonly Reply[], options: Options = {}): Scripted {
     appends: "atomic",
     outcome: "outcome",
   };
-  const { client, clock } = openDesk({
+  const { client, clock } = manualHttp({
     ...options,
     async fetch(input, { body, signal } = {}) {
       const { position } = state.cluster;

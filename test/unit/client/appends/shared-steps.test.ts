@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 
 import { KnownPosition } from "../../../../src/client/core/appends/known-position.js";
-import { openDesk, watch } from "../fetch/http-desk.js";
+import { manualHttp, watch } from "../fetch/http-desk.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 test("the first appends to a log share one lookup", async () => {
-  const { client, next, requests } = openDesk();
+  const { client, next, requests } = manualHttp();
   const log = client.log("orders");
   watch(log.produce("x"));
   for (let nth = 0; nth < 20; nth += 1) watch(client.produceAtomic([{ log, records: ["x"] }]));
@@ -17,7 +17,7 @@ test("the first appends to a log share one lookup", async () => {
 });
 
 test("appends share the refusal of a lookup only if it began after them", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const send = () => watch(client.produceAtomic([{ log: client.log("orders"), records: ["x"] }]));
   const calls = [send()];
   const first = await next();
@@ -30,7 +30,7 @@ test("appends share the refusal of a lookup only if it began after them", async 
 
 test("a position counts only for the cluster that has told it", () => {
   let id = "old";
-  const parts = { clock: new HandClock(), servers: () => [], ask: async () => undefined };
+  const parts = { clock: new ManualClock(), servers: () => [], ask: async () => undefined };
   const position = new KnownPosition({ ...parts, clusterId: () => id });
   position.hear("old", 70);
   position.hear("old", 60);

@@ -2,19 +2,19 @@
 import { expect, test, vi } from "vitest";
 
 import {
+  afterAppends,
   AppendOrder,
   OpenAppends,
-  behind,
 } from "../../../../src/client/core/appends/append-order.js";
 import { Delivery } from "../../../../src/client/core/appends/delivery.js";
 import { UnknownOutcomes } from "../../../../src/client/core/appends/unknown-outcomes.js";
 import { KnownPosition } from "../../../../src/client/core/appends/known-position.js";
-import { isUndelivered, Lane } from "../../../../src/client/core/appends/lane.js";
+import { CallTracker, isUndelivered } from "../../../../src/client/core/appends/lane.js";
 import { Readiness } from "../../../../src/client/core/appends/workload.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
 import { refusal } from "../grpc/fake-cluster.js";
 import { watch } from "../grpc/hand-nodes.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 const parts = [
   { expectedOffset: 1 },
@@ -110,7 +110,7 @@ test.each([
 test("a step waits for the appends of every kind", async () => {
   const { all, plain, moving } = new AppendOrder();
   const entered = [plain, moving, moving].map((open) => ({ open, group: open.enter() }));
-  const step = watch(behind(Promise.resolve({} as never), all));
+  const step = watch(afterAppends(Promise.resolve({} as never), all));
   for (const { open, group } of entered) {
     expect(step.end).toBe("open");
     open.leave(group, undefined);
@@ -120,7 +120,7 @@ test("a step waits for the appends of every kind", async () => {
 });
 
 test("a position outlasts servers that don't tell theirs, and is asked for again", async () => {
-  const [clock, ask] = [new HandClock(), vi.fn().mockRejectedValue(refusal("unavailable"))];
+  const [clock, ask] = [new ManualClock(), vi.fn().mockRejectedValue(refusal("unavailable"))];
   const position = new KnownPosition({
     clock,
     ask,
@@ -143,7 +143,7 @@ test("a position outlasts servers that don't tell theirs, and is asked for again
 
 test("equal calls on both sides of a gate are counted apart", () => {
   const order = new AppendOrder();
-  const lane = new Lane({ role: "ordered", order, readiness: new Readiness() });
+  const lane = new CallTracker({ role: "ordered", order, readiness: new Readiness() });
   const enter = () =>
     lane.enter(
       { isAlone: false, fitsSeries: false, terms: {}, move: undefined },

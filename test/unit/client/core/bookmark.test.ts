@@ -1,14 +1,18 @@
 /** What a reader remembers of its log, and how it tells that the log was replaced. */
 import { expect, test } from "vitest";
 
-import { Bookmark, checkMark, isReplaced } from "../../../../src/client/core/loops/bookmark.js";
-import type { Mark } from "../../../../src/client/core/loops/bookmark.js";
-import { linesOf, openDesk, shown, watchLoop } from "../fetch/http-desk.js";
+import {
+  Bookmark,
+  checkFingerprint,
+  isReplaced,
+} from "../../../../src/client/core/loops/bookmark.js";
+import type { Fingerprint } from "../../../../src/client/core/loops/bookmark.js";
+import { linesOf, manualHttp, shown, watchLoop } from "../fetch/http-desk.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandNodes } from "../grpc/hand-nodes.js";
+import { ManualNodes } from "../grpc/hand-nodes.js";
 import { turns } from "../hand-clock.js";
 
-const mark: Mark = { offset: 6, timestampMs: 5, digest: () => "a" };
+const mark: Fingerprint = { offset: 6, timestampMs: 5, digest: () => "a" };
 
 test.each([
   ["is the same", mark, "same"],
@@ -19,8 +23,9 @@ test.each([
   ["is damaged", refusal("data-damaged"), "same"],
   ["can't be confirmed", refusal("cannot-confirm"), "unknown"],
 ])("the check of a record that %s", async (_, found, expected) => {
-  const read = async (): Promise<Mark> => (found instanceof Error ? Promise.reject(found) : found);
-  const result = await checkMark(mark, read).then(
+  const read = async (): Promise<Fingerprint> =>
+    found instanceof Error ? Promise.reject(found) : found;
+  const result = await checkFingerprint(mark, read).then(
     () => "same",
     (error: unknown) => (isReplaced(error) ? "replaced" : "unknown"),
   );
@@ -35,7 +40,7 @@ test("a mark that arrives late doesn't replace a newer one", () => {
 });
 
 test("an HTTP loop by key takes a new mark, so that it doesn't search far again", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   watchLoop(client.consume({ from: 0, key: "k", follow: true }));
   const stream = await (await next()).stream();
   await stream.write('{"next":50000}\n');
@@ -47,7 +52,7 @@ test("an HTTP loop by key takes a new mark, so that it doesn't search far again"
 });
 
 test("a gRPC loop by key takes a new mark, and searches again only what isn't trimmed", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   nodes.calls = () => ({
     findLog: async () => Promise.resolve({ keys: true } as never),
     read: async ({ offset }) => Promise.resolve({ offset, timestampMs: 1, value: Buffer.alloc(0) }),
@@ -65,7 +70,7 @@ test("a gRPC loop by key takes a new mark, and searches again only what isn't tr
 });
 
 test("an HTTP loop yields nothing from a server that can't show its last record", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0, follow: true }));
   const first = await (await next()).stream();
   await first.write(linesOf(0));

@@ -4,11 +4,11 @@ import { expect, test } from "vitest";
 import { ClusterChoice } from "../../../../src/client/core/cluster-choice.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { unlessAborted } from "../../../../src/common/abort.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 /** @param answers For each server: its cluster and node, such as `A1`, or how it abstains. */
 function begin(answers: string[], servers = answers.map((_, nth) => `s${nth}`)) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const asked: string[] = [];
   const warnings: string[] = [];
   const choice = new ClusterChoice({
@@ -110,7 +110,7 @@ test.each([
 
 /** An HTTP client of three servers, of which the first ones hang. */
 function withHung(count: number) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const servers = ["http://a.test", "http://b.test", "http://c.test"];
   const hanging: Request[] = [];
   const client = new HttpClient({

@@ -6,7 +6,7 @@ import { verdictOf } from "../../../../src/client/core/cluster-rules.js";
 import type { CastBallot } from "../../../../src/client/core/cluster-rules.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { sleep } from "../../../../src/common/clock.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 /** `A1` is a node of cluster A. With `-` it has no leader, and with `?` its address was told. */
 function ballotOf(node: string): CastBallot {
@@ -38,7 +38,7 @@ test.each([
 
 /** Servers 0, 1 and 2. `A1@300` answers after 300 ms. */
 function begin() {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const asked: string[] = [];
   let answers: string[] = [];
   const choice = new ClusterChoice({

@@ -7,7 +7,7 @@ import type { ErrorCode } from "../../../../src/common/errors.js";
 import type { CursorMove, CursorRequest } from "../../../../src/common/api/log-description.js";
 import { callsOf } from "../answers.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 import { watch } from "../fetch/http-desk.js";
 
 const place = { log: "default", name: "till", id: 3 };
@@ -16,7 +16,7 @@ const { signal } = new AbortController();
 
 /** A loop whose changes and appends wait until the test ends them. The cursor stands at 10. */
 function start(findCursor = async () => Promise.resolve(cursor)) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const sent: (CursorRequest | CursorMove)[] = [];
   const ends: ((code?: ErrorCode) => void)[] = [];
   const send = async (request: CursorRequest | CursorMove): Promise<typeof cursor> =>

@@ -7,9 +7,9 @@ import { randomUUID } from "node:crypto";
 
 import { onTestFinished } from "vitest";
 
-import { PartedClient } from "../../../../src/client/client.js";
+import { InternalClient } from "../../../../src/client/client.js";
 import { HttpClient } from "../../../../src/client/http.js";
-import { Hold } from "../../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../../src/client/core/open-calls.js";
 import { unlessAborted } from "../../../../src/common/abort.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
@@ -30,7 +30,7 @@ import { statusOf } from "../grpc/fake-cluster.js";
 import { FakeWeb } from "../fetch/fake-web.js";
 import { nodeOf } from "../answers.js";
 import type { NodeAnswers } from "../answers.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 export const clientKinds = ["gRPC", "HTTP"] as const;
 export type ClientKind = (typeof clientKinds)[number];
@@ -105,7 +105,7 @@ async function answered<T>(
 }
 
 export class CursorWorld {
-  readonly clock = new HandClock();
+  readonly clock = new ManualClock();
   /** What becomes of the next changes, in order. Later ones succeed. */
   readonly troubles: (Trouble | undefined)[] = [];
   /** All changes that have arrived, in order. */
@@ -276,9 +276,13 @@ export class CursorWorld {
       keepOnly: () => undefined,
       close: async () => Promise.resolve(),
     };
-    const parts = { channels, hold: new Hold(), attend: async <T>(work: Promise<T>) => work };
+    const parts = {
+      channels,
+      hold: new ProcessKeepAlive(),
+      attend: async <T>(work: Promise<T>) => work,
+    };
     const { clock } = this;
-    const client = new PartedClient({ servers: [address], clock, random }, parts);
+    const client = new InternalClient({ servers: [address], clock, random }, parts);
     onTestFinished(async () => client.close());
     return client;
   }

@@ -7,11 +7,11 @@ import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
 import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import { KeyLock } from "../../../../src/client/core/keys/key-lock.js";
 import { callsOf } from "../answers.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 /** Takes turns for the key `a`, and notes who has had one. */
 function start() {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const keyTurns = new KeyLock(clock);
   const had: string[] = [];
   const take = (name: string, signal = new AbortController().signal, waitMs = 60_000) =>

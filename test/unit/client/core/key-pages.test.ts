@@ -5,7 +5,7 @@ import { ProglogError } from "../../../../src/common/errors.js";
 import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.js";
 import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { openDesk, shown, watch } from "../fetch/http-desk.js";
+import { manualHttp, shown, watch } from "../fetch/http-desk.js";
 
 test.each([
   { limit: 0 },
@@ -21,7 +21,7 @@ test.each([
   { onInvalid: () => undefined },
   "prefix",
 ])("listKeys refuses %o without a request", async (options) => {
-  const { client, requests } = openDesk();
+  const { client, requests } = manualHttp();
   const listing = client.listKeys(options as never);
   await expect(listing).rejects.toMatchObject({ code: "invalid-request" });
   expect(requests).toEqual([]);
@@ -30,7 +30,7 @@ test.each([
 test.each([{ before: -1 }, { before: "7" }, { before: 2 ** 53 }, { after: "a" }, { limit: 0 }])(
   "history refuses %o",
   async (options) => {
-    const reading = openDesk()
+    const reading = manualHttp()
       .client.stream("a")
       .history(options as never);
     await expect(reading).rejects.toMatchObject({ code: "invalid-request" });
@@ -38,7 +38,7 @@ test.each([{ before: -1 }, { before: "7" }, { before: 2 ** 53 }, { after: "a" },
 );
 
 test("asks again after an empty page, with a new timeout for each request", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const listing = watch(client.listKeys({ keyPrefix: "a", reverse: true, timeoutMs: 500 }));
   await (await next(400)).answer({ messages: [], next: "ay" });
   const second = await next(400);
@@ -48,7 +48,7 @@ test("asks again after an empty page, with a new timeout for each request", asyn
 });
 
 test("a history goes on from an empty page's next, not from its own before", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   watch(client.stream("a").history({ before: 50 }));
   await (await next()).answer({ messages: [], next: 9 });
   expect((await next()).query).toMatchObject({ before: "9" });
@@ -56,7 +56,7 @@ test("a history goes on from an empty page's next, not from its own before", asy
 
 test("a listing warns that a topic has other partitions", async () => {
   const onWarning = vi.fn();
-  const { client, next } = openDesk({ onWarning });
+  const { client, next } = manualHttp({ onWarning });
   watch(client.log("clicks").listKeys());
   const headers = { "x-proglog-log": "1", "x-proglog-partitions": "3" };
   await (await next()).respond(Response.json({}, { headers }));
@@ -64,7 +64,7 @@ test("a listing warns that a topic has other partitions", async () => {
 });
 
 test("a typed history skips the copy of an erasure's tombstone", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const reading = watch(client.log("default", { json: true }).stream("a").history());
   const copy = { ...shown(2), key: "a", message: "", headers: { "proglog-erased": "true" } };
   const messages = [copy, { ...shown(1), key: "a", message: 7 }];
@@ -73,7 +73,7 @@ test("a typed history skips the copy of an erasure's tombstone", async () => {
 });
 
 test("a signal ends a run of empty pages", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const stop = new AbortController();
   const reading = watch(client.stream("a").history({ signal: stop.signal }));
   await (await next()).answer({ messages: [], next: 9 });
@@ -83,7 +83,7 @@ test("a signal ends a run of empty pages", async () => {
 });
 
 test("an answer without next isn't taken for the last page", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const listing = watch(client.listKeys());
   await (await next()).answer({ messages: [] });
   await (await next(100)).answer({ messages: [shown(1)], next: null });
@@ -91,7 +91,7 @@ test("an answer without next isn't taken for the last page", async () => {
 });
 
 test.each(["not-found", "data-damaged"] as const)("passes over a server with %s", async (code) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const listing = watch(client.listKeys());
   await (await next()).refuse(code);
   const second = await next(100);
@@ -106,14 +106,14 @@ test.each([
   // The second server may have the call once it's back.
   [["not-found", "unavailable", "not-found"], undefined],
 ] as const)("after %j, the error is %s", async (codes, code) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const listing = watch(client.listKeys());
   for (const refusal of codes) await (await next(200)).refuse(refusal);
   expect((listing.error as ProglogError | undefined)?.code).toBe(code);
 });
 
 test("waits for the only server with the call, which is avoided after a silence", async () => {
-  const { client, clock, requests } = openDesk();
+  const { client, clock, requests } = manualHttp();
   const listing = watch(client.listKeys({ timeoutMs: 30_000 }));
   const isAtA = ({ line }: { line: string }): boolean => line.startsWith("a ");
   // Server a leaves its first request, and the questions whether it's alive, without an answer.

@@ -14,7 +14,7 @@ import { keyConditionsMax } from "../../../../src/common/api/keys.js";
 import { randomFrom } from "../../storage/simulated.js";
 import { callsOf } from "../answers.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 import { watch } from "../fetch/http-desk.js";
 
 interface Terms extends KeyUpdateOptions {
@@ -27,7 +27,7 @@ const conflict = refusal("key-changed", { fields });
 
 /** The stream of a key that has one record, at offset 0. Its first appends fail with `errors`. */
 function start(...errors: Error[]) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const reads: KeyUpdateOptions[] = [];
   const appends: (Terms & { readonly values: readonly unknown[] })[] = [];
   const record = { offset: 0, headers: {}, text: () => "" };

@@ -1,14 +1,14 @@
 /** When a request behind a load balancer is given up. */
 import { expect, test } from "vitest";
 
-import { Lookout } from "../../../../src/client/core/lookout.js";
-import { HandClock } from "../hand-clock.js";
+import { LivenessProbe } from "../../../../src/client/core/lookout.js";
+import { ManualClock } from "../hand-clock.js";
 
 /** Returns a function that says after how long a request is given up, if at all. */
 function behind(nodes: readonly string[]) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   let turn = 0;
-  const lookout = new Lookout({
+  const lookout = new LivenessProbe({
     clock,
     ask: async () => ({ term: 1, node: nodes[turn++ % nodes.length] }),
     isShared: () => false,

@@ -1,9 +1,9 @@
 /** Reads avoid slow servers, and come back to them. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { ReadTimes } from "../../../../src/client/core/read-times.js";
+import { ReadLatencies } from "../../../../src/client/core/read-times.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { openDesk, shown, watch, watchLoop } from "../fetch/http-desk.js";
+import { manualHttp, shown, watch, watchLoop } from "../fetch/http-desk.js";
 
 test("update() hardly notices a follower with a slow disk", async () => {
   const cluster = await TestCluster.start({ nodes: 3, seed: 2 });
@@ -26,7 +26,7 @@ test("update() hardly notices a follower with a slow disk", async () => {
 });
 
 test.each(["read", "loop"])("HTTP: after slow %ss, only reads move, for a while", async (kind) => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   for (let nth = 0; nth < 3; nth += 1) {
     if (kind === "read") watch(client.read(0));
     else watchLoop(client.consume({ from: 0 }));
@@ -49,7 +49,7 @@ test.each(["read", "loop"])("HTTP: after slow %ss, only reads move, for a while"
 });
 
 test("servers that are equally far aren't slow, even if another one fails at once", () => {
-  const times = new ReadTimes({ now: () => 0 });
+  const times = new ReadLatencies({ now: () => 0 });
   const note = (server: string, ms: number): void => {
     for (let nth = 0; nth < 3; nth += 1) times.note(server, ms);
   };

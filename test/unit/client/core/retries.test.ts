@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { readRules, withRetries } from "../../../../src/client/core/retries.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 const rules = {
   read: readRules,
@@ -14,7 +14,7 @@ const rules = {
 
 /** Makes a call whose tries fail with these errors in turn. Returns its answer or its error. */
 async function endOf(kind: keyof typeof rules, errors: readonly ProglogError[]): Promise<unknown> {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const route = { next: () => "a", note: () => undefined, pauseMs: () => 100 };
   const limits = { signal: new AbortController().signal, deadlineMs: clock.now() + 5000 };
   const left = [...errors];

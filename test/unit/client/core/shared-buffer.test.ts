@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { SharedBuffer } from "../../../../src/client/core/shared-buffer.js";
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { openDesk, watch } from "../fetch/http-desk.js";
+import { manualHttp, watch } from "../fetch/http-desk.js";
 import { turns } from "../hand-clock.js";
 import { backlogOf } from "../grpc/backlogs.js";
 
@@ -121,7 +121,7 @@ test("a closed producer frees the room of its unanswered appends, once", () => {
 });
 
 test("appendsWaitingMax holds for all logs together, and a full log stops no other", async () => {
-  const { client, clock } = openDesk({ appendsWaitingMax: 16 });
+  const { client, clock } = manualHttp({ appendsWaitingMax: 16 });
   const refusedOf = async (): Promise<number[]> => {
     const calls = ["a", "b", "c", "d"].map((name) =>
       Array.from({ length: 20 }, () => watch(client.log(name).produce("x", { timeoutMs: 100 }))),

@@ -5,7 +5,7 @@ import { Table } from "../../../../src/client/core/keys/table.js";
 import type { Keyed } from "../../../../src/client/core/keys/table.js";
 import { systemRandom } from "../../../../src/common/system.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 const mistake = new Error("the program's mistake");
 const failing = {
@@ -61,7 +61,7 @@ test("a listener that subscribes again is called once for each change", async ()
 
 test("listeners that block for each of many records let the event loop turn", async () => {
   let nowMs = 0;
-  const clock = Object.assign(new HandClock(), { now: () => nowMs });
+  const clock = Object.assign(new ManualClock(), { now: () => nowMs });
   let start = (): void => undefined;
   const started = new Promise<void>((resolve) => (start = resolve));
   async function* consume({ follow = false }): AsyncGenerator<Keyed, void, undefined> {

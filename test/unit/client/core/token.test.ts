@@ -2,12 +2,12 @@
 import { expect, test, vi } from "vitest";
 
 import { TokenSource } from "../../../../src/client/core/token.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 const { signal } = new AbortController();
 
 function world() {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   let count = 0;
   const ask = vi.fn<() => string | Promise<string>>(() => `t${(count += 1)}`);
   const source = new TokenSource(ask, clock);

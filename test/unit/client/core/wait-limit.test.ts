@@ -1,12 +1,12 @@
 /** A loop that waits too long for its next record ends, whenever the wait begins. */
 import { expect, test } from "vitest";
 
-import { WaitLimit } from "../../../../src/client/core/wait-limit.js";
+import { ConsumerTimeout } from "../../../../src/client/core/wait-limit.js";
 import { manualClock } from "../../storage/simulated.js";
 
 test("limits each wait, and not the time between them", () => {
   const clock = manualClock();
-  const limit = new WaitLimit(clock, 100);
+  const limit = new ConsumerTimeout(clock, 100);
   for (let next = 0; next < 3; next += 1) {
     limit.start(next);
     clock.advance(60);

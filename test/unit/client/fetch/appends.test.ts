@@ -13,11 +13,11 @@ import { startGateway } from "../../http/harness.js";
 import { MemoryLog } from "../../http/memory-services.js";
 import { scripted } from "../appends/scripted.js";
 import { failureOf } from "../grpc/fake-cluster.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 import { abstaining, FakeWeb } from "./fake-web.js";
-import { linesOf, openDesk, shown, timestampMs, watch, watchLoop } from "./http-desk.js";
+import { linesOf, manualHttp, shown, timestampMs, watch, watchLoop } from "./http-desk.js";
 import type { Asked } from "./http-desk.js";
-import { Writing, sceneOf } from "./scene.js";
+import { fixtureOf, Writing } from "./scene.js";
 
 test("an append doesn't wait for a request whose callers have all left or timed out", async () => {
   const { log, clock, client } = scripted.HttpClient(["silence", "applied"]);
@@ -38,14 +38,14 @@ test.each([
   ["nothing answers", async () => Promise.reject(new TypeError("fetch failed"))],
   ["a proxy answers", async () => Promise.resolve(new Response("<html>", { status: 502 }))],
 ] as const)("an append to a named log wasn't applied if %s", async (_, fetch) => {
-  const { clock, client } = sceneOf(1, { fetch: abstaining(fetch) });
+  const { clock, client } = fixtureOf(1, { fetch: abstaining(fetch) });
   const failure = failureOf(client.log("orders").produce("x", { timeoutMs: 1000 }));
   await clock.advance(2000);
   expect(await failure).toMatchObject({ code: "unavailable", outcome: "not_applied" });
 });
 
 test.each(["hung", "gone"] as const)("a timeout names the only server if it's %s", async (life) => {
-  const { clock, client, servers } = sceneOf(1, { deliveryTimeoutMs: 1000 });
+  const { clock, client, servers } = fixtureOf(1, { deliveryTimeoutMs: 1000 });
   await client.produce("first");
   servers[0].life = life;
   const added = failureOf(client.log("default").queue("q").add("x"));
@@ -55,7 +55,7 @@ test.each(["hung", "gone"] as const)("a timeout names the only server if it's %s
 });
 
 test("an append that times out during its first request names the server", async () => {
-  const { clock, client, servers } = sceneOf(1);
+  const { clock, client, servers } = fixtureOf(1);
   await client.produce("first");
   servers[0].life = "hung";
   const failure = failureOf(client.produce("x", { timeoutMs: 1000 }));
@@ -65,7 +65,7 @@ test("an append that times out during its first request names the server", async
 });
 
 test("a request has at most 256 KiB of text, unless a single record is larger", async () => {
-  const { web, client } = sceneOf(1);
+  const { web, client } = fixtureOf(1);
   const sizes = [200_000, 200_000, 10, 300_000, 10];
   await Promise.all(sizes.map(async (size) => client.produce("x".repeat(size))));
   expect(web.log.map(({ length }) => length)).toEqual(sizes);
@@ -84,7 +84,7 @@ test.each<readonly [string, HttpValue, HttpProduceOptions]>([
 ])(
   "an append with %s shares a request, and passes nothing on to others",
   async (_, value, options) => {
-    const { client, next } = openDesk();
+    const { client, next } = manualHttp();
     for (const call of [client.produce("a"), client.produce(value, options), client.produce("b")])
       watch(call);
     expect((await next()).body["each"]).toEqual([
@@ -96,7 +96,7 @@ test.each<readonly [string, HttpValue, HttpProduceOptions]>([
 );
 
 test("an append with the expected offset 0 shares no request with its neighbours", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const calls = [
     client.produce("before"),
     client.produce("x", { expectedOffset: 0 }),
@@ -120,7 +120,7 @@ test.each<readonly [string, readonly HttpValue[], readonly number[]]>([
   ["256 KiB of text", [half, half, "x"], [2, 1]],
   ["256 KiB of JSON", [json(half.slice(2)), json(half.slice(2)), json(1)], [2, 1]],
 ])("a request is full with exactly %s", async (_, values, counts) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   for (const value of values) watch(client.produce(value));
   for (const count of counts) {
     const asked = await next();
@@ -130,7 +130,7 @@ test.each<readonly [string, readonly HttpValue[], readonly number[]]>([
 });
 
 test("a waiting append that is given up or times out frees its place, and causes no request", async () => {
-  const { client, clock, next, requests } = openDesk({ appendsWaitingMax: 2 });
+  const { client, clock, next, requests } = manualHttp({ appendsWaitingMax: 2 });
   watch(client.produce("sent"));
   const sent = await next();
   const leaving = new AbortController();
@@ -145,7 +145,7 @@ test("a waiting append that is given up or times out frees its place, and causes
 });
 
 test("an append that ends while its log is looked up is not applied, and is never sent", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   const log = client.log("orders");
   const leaving = new AbortController();
   const ended = [
@@ -163,7 +163,7 @@ test("an append that ends while its log is looked up is not applied, and is neve
 });
 
 test("the pauses between the tries of an append grow to a second, and end at a close", async () => {
-  const { client, clock, next, requests } = openDesk();
+  const { client, clock, next, requests } = manualHttp();
   const call = watch(client.produce("x"));
   await (await next()).refuse("no-leader");
   for (const [nth, pauseMs] of [
@@ -185,7 +185,7 @@ test("the pauses between the tries of an append grow to a second, and end at a c
 });
 
 test("at most three appends with conditions are under way, and they don't delay plain ones", async () => {
-  const { client, next, requests } = openDesk();
+  const { client, next, requests } = manualHttp();
   const ifUnchanged = { k: 1 };
   for (const value of ["a", "b", "c"]) watch(client.produce(value, { ifUnchanged }));
   // In the same turn, the fourth would share a series with the first.
@@ -206,7 +206,7 @@ function traceOf(digit: number): string {
 
 test("an append belongs to the trace of its call, not to the one that is active when it is sent", async () => {
   let active: string | undefined = traceOf(1);
-  const { client, next, requests } = openDesk({ traceparent: () => active });
+  const { client, next, requests } = manualHttp({ traceparent: () => active });
   watch(client.produce("traced", { expectedOffset: 0 }));
   active = undefined;
   watch(client.produce("untraced"));
@@ -218,7 +218,7 @@ test("an append belongs to the trace of its call, not to the one that is active 
 
 test("the token and the trace are added to the headers of every kind of request", async () => {
   const token = "t".repeat(32);
-  const { client, requests } = openDesk({ token, traceparent: traceOf(1) });
+  const { client, requests } = manualHttp({ token, traceparent: traceOf(1) });
   const calls = [
     async () => client.produce(new Uint8Array([1])),
     async () => client.read(0),
@@ -239,7 +239,7 @@ test("the token and the trace are added to the headers of every kind of request"
 const forgotten = { outcome: "unknown", position: 900 };
 
 test("an append that can't have been applied starts over from the cluster's position", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const call = watch(client.produce("a"));
   const first = await next();
   expect(first.body).toMatchObject({ since: 0, sequence: 0 });
@@ -254,7 +254,7 @@ test("an append that can't have been applied starts over from the cluster's posi
 });
 
 test("an append that may have been applied and forgotten is never sent again", async () => {
-  const { client, clock, next, requests } = openDesk();
+  const { client, clock, next, requests } = manualHttp();
   const call = watch(client.produce("a"));
   await (await next()).breakOff();
   // Another call learns the position in the meantime.
@@ -270,7 +270,7 @@ test("an append that may have been applied and forgotten is never sent again", a
 });
 
 test("a server of release 0.2.0 gets requests without the newer fields, for some seconds", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   const call = watch(client.produce(json("42")));
   const first = await next();
   await first.refuse("invalid-request", { field: "since" });
@@ -294,7 +294,7 @@ test("a server of release 0.2.0 gets requests without the newer fields, for some
 });
 
 test("a deletion names the log or the cursor that it has found", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   watch(client.deleteLog("orders"));
   await (await next()).findLog(4);
   const log = await next();
@@ -309,7 +309,7 @@ test("a deletion names the log or the cursor that it has found", async () => {
 });
 
 test("a change that is under way when the client closes has an unknown outcome", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const paused = watch(client.createLog("a"));
   await (await next()).breakOff();
   const sent = watch(client.createLog("b"));
@@ -325,7 +325,7 @@ test("a change that is under way when the client closes has an unknown outcome",
 });
 
 test("an append whose log can't be looked up isn't applied", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   const call = watch(client.log("orders").produce("a", { timeoutMs: 20 }));
   await (await next()).refuse("cannot-confirm");
   await clock.advance(20);
@@ -342,7 +342,7 @@ test.each([
   ],
   ["a number that JSON can't represent", "x", { expectedOffset: 1n }, "invalid-request"],
 ])("an append with %s fails at once, and delays no other", async (_, value, options, code) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const bad = watch(client.produce(value, Object(options) as object));
   watch(client.produce("good"));
   expect((await next()).body).toMatchObject({ message: "good" });
@@ -350,7 +350,7 @@ test.each([
 });
 
 test("an append that only a proxy has denied is known not to be applied", async () => {
-  const { client, next, clock } = openDesk();
+  const { client, next, clock } = manualHttp();
   const call = watch(client.produce("denied", { timeoutMs: 10 }));
   await (await next()).respond(new Response("<html>No</html>", { status: 403 }));
   await clock.advance(10);
@@ -358,7 +358,7 @@ test("an append that only a proxy has denied is known not to be applied", async 
 });
 
 test("if a proxy refuses a request for its size, only the large append fails", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const calls = [watch(client.produce("large")), watch(client.produce("small"))];
   for (const _ of ["both", "alone"])
     await (await next()).respond(new Response("", { status: 413 }));
@@ -376,7 +376,7 @@ test.each([
 ])(
   "a loop (follow: %s) over 5 records whose start is trimmed to %i goes on: %s",
   async (follow, startOffset, goesOn) => {
-    const { client, next } = openDesk();
+    const { client, next } = manualHttp();
     const loop = watchLoop(client.consume({ follow }));
     await (await next()).answer({ messages: [shown(0)], next: 1, endOffset: 5 });
     await (await next()).refuse("offset-trimmed", { startOffset });
@@ -388,7 +388,7 @@ test.each([
 );
 
 test("the read of a key starts again if retention overtakes it", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const read = watch(client.stream("k").read());
   await (await next()).answer({ messages: [shown(0)], next: 1, endOffset: 9 });
   const broken = await (await next()).stream();
@@ -426,7 +426,7 @@ test.each(terms)("an append with %j", async (options, asked) => {
   onTestFinished(() => produce.mockRestore());
   const { url } = await startGateway();
   // The test doesn't move the clock, so the time that is left is exactly known.
-  const client = new HttpClient({ servers: [url], clock: new HandClock() });
+  const client = new HttpClient({ servers: [url], clock: new ManualClock() });
   onTestFinished(() => client.close());
   for (const value of ["x", json({ a: 1 }), new Uint8Array([0xff, 0])]) {
     produce.mockClear();
@@ -473,7 +473,7 @@ test("every kind of value reaches the leader through a redirect", async () => {
 describe("an append that waits for copies", () => {
   test("doesn't delay others, and fails before its deadline if there are too few copies", async () => {
     const web = new FakeWeb(1);
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const client = new HttpClient({
       servers: web.servers.map(({ url }) => url),
       clock,
@@ -503,7 +503,7 @@ describe("an append that waits for copies", () => {
 
 describe("an append", () => {
   test("ends at its own deadline, even if later ones share its request", async () => {
-    const { web, clock, client, servers } = sceneOf(1);
+    const { web, clock, client, servers } = fixtureOf(1);
     servers[0].life = "hung";
     const first = new Writing(client, "first");
     await clock.advance(1000);
@@ -521,7 +521,7 @@ describe("an append", () => {
 
   test("is sent again after an answer without an offset, which can't be from a node", async () => {
     const web = new FakeWeb(1);
-    const clock = new HandClock();
+    const clock = new ManualClock();
     let calls = 0;
     const client = new HttpClient({
       servers: web.servers.map(({ url }) => url),
@@ -539,7 +539,7 @@ describe("an append", () => {
   });
 
   test("is refused if too many others wait", async () => {
-    const { web, clock, client, servers } = sceneOf(1, { appendsWaitingMax: 2 });
+    const { web, clock, client, servers } = fixtureOf(1, { appendsWaitingMax: 2 });
     servers[0].life = "hung";
     const all = [new Writing(client, "under way")];
     await turns();
@@ -567,7 +567,7 @@ describe("an append", () => {
 
 describe("an append that its caller gives up", () => {
   test("while it is under way ends with an unknown outcome, and its request is aborted", async () => {
-    const { web, clock, client, servers } = sceneOf(1);
+    const { web, clock, client, servers } = fixtureOf(1);
     servers[0].life = "hung";
     const stop = new AbortController();
     const writing = new Writing(client, "x", { signal: stop.signal });
@@ -586,7 +586,7 @@ describe("an append that its caller gives up", () => {
   });
 
   test("stays in a shared request that moves on from a hung server", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     servers[0].life = "hung";
     const stops = [new AbortController(), new AbortController()];
     const given = stops.map(({ signal }, nth) => new Writing(client, `given ${nth}`, { signal }));
@@ -602,7 +602,7 @@ describe("an append that its caller gives up", () => {
   });
 
   test("leaves no listener on its signal", async () => {
-    const { client, servers } = sceneOf();
+    const { client, servers } = fixtureOf();
     const { signal } = new AbortController();
     let listeners = 0;
     const { addEventListener, removeEventListener } = signal;

@@ -1,7 +1,7 @@
 /** How often an `HttpClient` tries again. The desk's client always draws the longest pause. */
 import { expect, test } from "vitest";
 
-import { openDesk } from "./http-desk.js";
+import { manualHttp } from "./http-desk.js";
 
 test.each([
   ["produce", "no-leader", [11, 25]],
@@ -11,7 +11,7 @@ test.each([
   let count = 0;
   const problem = { code, detail: "No.", retryable: true, outcome: "not_applied" };
   const headers = { "content-type": "application/problem+json" };
-  const { client, clock } = openDesk({
+  const { client, clock } = manualHttp({
     fetch: async (url) => {
       if (!/\/data/i.test(url as string)) return Response.json({ ready: true });
       count += 1;

@@ -4,10 +4,10 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { webClock, webRandom } from "../../../../src/client/core/web-system.js";
 import type { HttpCallOptions, HttpClient } from "../../../../src/client/http.js";
 import { turns } from "../hand-clock.js";
-import { linesOf, openDesk, shown, timestampMs, watch } from "./http-desk.js";
+import { linesOf, manualHttp, shown, timestampMs, watch } from "./http-desk.js";
 
 test("each try of a read gets twice the time of the one before, up to 8 seconds", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   watch(client.read(0, { timeoutMs: 60_000 }));
   for (const [nth, tryMs] of [1000, 2000, 4000, 8000, 8000].entries()) {
     const { init } = await next(nth === 0 ? 0 : 50);
@@ -29,7 +29,7 @@ const changes: readonly (readonly [string, Call])[] = [
 test.each(changes)(
   "%s goes once to a server that answers, waits for all its time, and then is unknown",
   async (_, change) => {
-    const { client, clock, next, requests } = openDesk();
+    const { client, clock, next, requests } = manualHttp();
     const call = watch(change(client, { timeoutMs: 20_000 }));
     expect((await next()).line).toMatch(/^a GET/);
     await (
@@ -64,7 +64,7 @@ test.each<readonly [string, Call]>([
   ["the read of a key", async (client, options) => client.stream("k").read(options)],
   ["the update of a key", async (client, options) => client.stream("k").update(() => "x", options)],
 ])("%s ends at its signal, at its timeout, and when the client closes", async (name, call) => {
-  const { client, clock } = openDesk();
+  const { client, clock } = manualHttp();
   const leaving = new AbortController();
   const left = watch(call(client, { signal: leaving.signal }));
   await turns();
@@ -88,7 +88,7 @@ test.each<readonly [string, Call]>([
 });
 
 test("a node's error keeps its message, its outcome and its own fields", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const call = watch(client.produce("x"));
   const told = { detail: "Too few copies.", type: "about:blank", title: "Late", offset: 7 };
   await (await next()).refuse("write-concern-timeout", told);
@@ -103,7 +103,7 @@ test("a node's error keeps its message, its outcome and its own fields", async (
 test.each(["null", '"busy"', '{"code":503}', '{"code":"BUSY"}', '{"code":"toString"}'])(
   "an append that a proxy answers with the error %s is sent again, and may have been applied",
   async (body) => {
-    const { client, next } = openDesk();
+    const { client, next } = manualHttp();
     const call = watch(client.produce("x"));
     await (await next()).respond(new Response(body, { status: 503 }));
     await (await next(50)).refuse("permission-denied");
@@ -112,7 +112,7 @@ test.each(["null", '"busy"', '{"code":503}', '{"code":"BUSY"}', '{"code":"toStri
 );
 
 test("an answer whose body never arrives counts as no answer", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const read = watch(client.read(0));
   const first = await next();
   const { signal } = first.init;
@@ -128,7 +128,7 @@ test("an answer whose body never arrives counts as no answer", async () => {
 test.each([false, true])(
   "a loop that follows a cursor waits for a server without a limit (exclusive: %j)",
   async (exclusive) => {
-    const { client, clock } = openDesk();
+    const { client, clock } = manualHttp();
     const call = watch(client.consume({ cursor: "till", follow: true, exclusive }).next());
     await clock.advance(120_000);
     expect(call.isDone).toBe(false);
@@ -136,7 +136,7 @@ test.each([false, true])(
 );
 
 test("a loop with a cursor keeps its other options and all parts of a record, and releases by id", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const options = { key: "k", consistency: "local" } as const;
   const loop = client.consume({ cursor: "till", exclusive: true, ...options });
   const first = watch(loop.next());
@@ -152,7 +152,7 @@ test("a loop with a cursor keeps its other options and all parts of a record, an
 });
 
 test("an append with `after` waits for a commit, but delays no other once it is given up", async () => {
-  const { client, next, requests } = openDesk();
+  const { client, next, requests } = manualHttp();
   const loop = client.consume({ cursor: "till" });
   const taken = Promise.all([loop.next(), loop.next()]);
   await (await next()).answer({ id: 3, offset: 0, epoch: 0, holder: null });
@@ -178,15 +178,15 @@ test.each(["deliveryTimeoutMs", "readTimeoutMs", "appendsWaitingMax"])(
   "the option %s is an integer from 1 to 2^31-1",
   (name) => {
     const optionsOf = (value: number): object => ({ [name]: value });
-    for (const value of [1, 2 ** 31 - 1]) openDesk(optionsOf(value));
+    for (const value of [1, 2 ** 31 - 1]) manualHttp(optionsOf(value));
     for (const value of [0, 1.5, 2 ** 31]) {
-      expect(() => openDesk(optionsOf(value))).toThrow(`Option ${name} must be`);
+      expect(() => manualHttp(optionsOf(value))).toThrow(`Option ${name} must be`);
     }
   },
 );
 
 test("one wrong server among right ones is refused", () => {
-  expect(() => openDesk({ servers: ["http://a.test", "b.test"] })).toThrow("Option servers");
+  expect(() => manualHttp({ servers: ["http://a.test", "b.test"] })).toThrow("Option servers");
 });
 
 const timeoutMs = 1000;
@@ -201,7 +201,7 @@ const calls: readonly (readonly [string, Steps])[] = [
 ];
 
 test.each(calls)("the time for a slow lookup counts towards the timeout of %s", async (_, call) => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   const watched = watch(call(client));
   const lookup = await next();
   await clock.advance(900);
@@ -213,7 +213,7 @@ test.each(calls)("the time for a slow lookup counts towards the timeout of %s", 
 });
 
 test.each(calls)("a pause between tries of %s ends at the deadline", async (_, call) => {
-  const { client, clock, next, requests } = openDesk();
+  const { client, clock, next, requests } = manualHttp();
   const watched = watch(call(client));
   await (await next()).findLog(1);
   await (await next(990)).refuse("no-quorum");
@@ -224,7 +224,7 @@ test.each(calls)("a pause between tries of %s ends at the deadline", async (_, c
 });
 
 test("a pause after a try with an unknown outcome ends at the deadline", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   const watched = watch(client.produce("x", { timeoutMs }));
   const asked = await next();
   await clock.advance(990);
@@ -234,7 +234,7 @@ test("a pause after a try with an unknown outcome ends at the deadline", async (
 });
 
 test("an append that waits for a commit of its cursor is never sent after its deadline", async () => {
-  const { client, clock, next, requests } = openDesk();
+  const { client, clock, next, requests } = manualHttp();
   const loop = client.consume({ cursor: "till" });
   const taken = Promise.all([loop.next(), loop.next()]);
   await (await next()).answer({ id: 3, offset: 0, epoch: 0, holder: null });

@@ -1,10 +1,10 @@
 /** A loop over HTTP never passes a record that a server has left out, unless it is removed. */
 import { expect, test } from "vitest";
 
-import { linesOf, openDesk, shown, timestamp, watch, watchLoop } from "./http-desk.js";
+import { linesOf, manualHttp, shown, timestamp, watch, watchLoop } from "./http-desk.js";
 
 test.each([true, false])("a loop asks another server for a gap (follow: %s)", async (follow) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0, follow }));
   await (await (await next()).stream()).write(linesOf(0, 2, 3));
   await (await next()).answer(shown(1));
@@ -17,7 +17,7 @@ test.each([true, false])("a loop asks another server for a gap (follow: %s)", as
 });
 
 test("a loop throws if every server has the gap", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0, follow: true }));
   for (let nth = 0; nth < 10; nth += 1) {
     await (await (await next(1000)).stream()).write(linesOf(2));
@@ -38,7 +38,7 @@ const stubAt = (offset: number): object => {
 };
 
 test("one question is enough for all holes, even for a billion offsets", async () => {
-  const { client, next, requests } = openDesk();
+  const { client, next, requests } = manualHttp();
   const passed: number[] = [];
   const loop = watchLoop(client.consume({ from: 0, onProgress: (to) => void passed.push(to) }));
   const stream = await (await next()).stream();
@@ -54,7 +54,7 @@ test("one question is enough for all holes, even for a billion offsets", async (
 });
 
 test("a match that a reader has passed shows no restore if it is removed", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0, key: "k", follow: true }));
   const first = await (await next()).stream();
   await first.write('{"next":5}\n');
@@ -68,7 +68,7 @@ test("a match that a reader has passed shows no restore if it is removed", async
 });
 
 test("a table reads without purgeCount at a server that refuses it", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const table = watch(client.table());
   const page = { messages: [], next: 0, endOffset: 0 };
   for (const answer of [page, { id: 0 }, page]) await (await next()).answer(answer);

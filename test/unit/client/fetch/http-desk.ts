@@ -8,7 +8,7 @@ import { HttpClient } from "../../../../src/client/http.js";
 import type { HttpClientOptions } from "../../../../src/client/http.js";
 import { errorTable } from "../../../../src/common/errors.js";
 import type { ErrorCode } from "../../../../src/common/errors.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 export const timestampMs = 1_700_000_000_000;
 export const timestamp = new Date(timestampMs).toISOString();
@@ -141,8 +141,8 @@ export class Asked {
  * Makes a client of the servers `a` and `b`. It gets each ticket at once, unless the test wants to
  * answer these requests too.
  */
-export function openDesk(options: Partial<HttpClientOptions> = {}, { givesTickets = true } = {}) {
-  const clock = new HandClock();
+export function manualHttp(options: Partial<HttpClientOptions> = {}, { givesTickets = true } = {}) {
+  const clock = new ManualClock();
   /** All requests so far, in order. */
   const requests: Asked[] = [];
   /** The client's own questions whether servers are alive. */

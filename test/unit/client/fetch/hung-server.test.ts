@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 
 import { HttpClient } from "../../../../src/client/http.js";
 import { unlessAborted } from "../../../../src/common/abort.js";
-import { HandClock } from "../hand-clock.js";
-import { openDesk, timestamp, watch } from "./http-desk.js";
+import { ManualClock } from "../hand-clock.js";
+import { manualHttp, timestamp, watch } from "./http-desk.js";
 
 const servers = ["a", "b", "c"].map((name) => `http://${name}.test`);
 
@@ -13,7 +13,7 @@ function inTerm(term: number, json: object = {}): Response {
 }
 
 function start() {
-  const desk = openDesk({ servers });
+  const desk = manualHttp({ servers });
   /** Lets time pass, while the servers with a term answer whether they are alive. */
   const pass = async (ms: number, terms: Readonly<Record<string, number>>): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 100) {
@@ -163,7 +163,7 @@ test("many overdue requests share their questions, which end with the client", a
 });
 
 test("the pauses between the questions about a slow append grow", async () => {
-  const { client, clock, next, probes } = openDesk({ servers: ["http://a.test"] });
+  const { client, clock, next, probes } = manualHttp({ servers: ["http://a.test"] });
   watch(client.produce("a"));
   await next();
   for (let passed = 0, count = 0; passed < 10_000; passed += 100) {
@@ -174,7 +174,7 @@ test("the pauses between the questions about a slow append grow", async () => {
 });
 
 test("a stream that a load balancer gives to a hung node is soon opened again", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   let [turn, streamCount] = [0, 0];
   const client = new HttpClient({
     servers: ["http://balancer.test"],

@@ -4,10 +4,10 @@ import { expect, test, vi } from "vitest";
 import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import { KeyReadLimit } from "../../../../src/client/fetch/key-read-limit.js";
 import { callsOf } from "../answers.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 function start(global: string) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   vi.stubGlobal(global, {});
   const limit = new KeyReadLimit();
   vi.unstubAllGlobals();

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { HttpClient } from "../../../../src/client/http.js";
 import { startNode } from "../../../../src/index.js";
 import type { RunningNode } from "../../../../src/index.js";
-import { openDesk, watch } from "./http-desk.js";
+import { manualHttp, watch } from "./http-desk.js";
 
 let directory: string;
 let node: RunningNode;
@@ -190,7 +190,7 @@ test.each(["", "1", "undefined"])("the ticket %j is refused", async (ticket) => 
 test.each(["not-found", "unsafe-change"] as const)(
   "a change goes without a ticket if the request for one fails with %s",
   async (code) => {
-    const { client, next } = openDesk({}, { givesTickets: false });
+    const { client, next } = manualHttp({}, { givesTickets: false });
     const call = watch(client.createLog("orders"));
     await (await next()).refuse(code, { retryable: false });
     const put = await next();
@@ -202,7 +202,7 @@ test.each(["not-found", "unsafe-change"] as const)(
 test.each(["invalid-request", "unsafe-change"] as const)(
   "a change is sent again without its ticket if a server refuses that with %s",
   async (code) => {
-    const { client, next } = openDesk();
+    const { client, next } = manualHttp();
     const call = watch(client.createLog("orders"));
     const first = await next();
     await first.refuse(code, { field: "ticket", retryable: false });
@@ -215,7 +215,7 @@ test.each(["invalid-request", "unsafe-change"] as const)(
 test.each([200, 403, 404])(
   "a change goes without a ticket if a proxy answers that path with a page and %d",
   async (status) => {
-    const { client, next } = openDesk({}, { givesTickets: false });
+    const { client, next } = manualHttp({}, { givesTickets: false });
     watch(client.createLog("orders"));
     await (await next()).respond(new Response("<html>", { status }));
     expect(await next()).toMatchObject({ line: "a PUT /logs/orders", query: {} });
@@ -223,14 +223,14 @@ test.each([200, 403, 404])(
 );
 
 test("a change that got no ticket wasn't applied", async () => {
-  const { client, clock } = openDesk({}, { givesTickets: false });
+  const { client, clock } = manualHttp({}, { givesTickets: false });
   const call = watch(client.createLog("orders", { timeoutMs: 500 }));
   await clock.advance(500);
   expect(call.error).toMatchObject({ code: "unavailable", outcome: "not_applied" });
 });
 
 test("the outcome stays unknown after a new ticket", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const call = watch(client.createLog("orders"));
   await (await next()).breakOff();
   await (await next(50)).refuse("ticket-outdated");

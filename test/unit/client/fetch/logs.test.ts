@@ -14,7 +14,7 @@ import { startNode } from "../../../../src/index.js";
 import type { RunningNode } from "../../../../src/index.js";
 import { until } from "../../../support/cluster/poll.js";
 import { abstaining } from "./fake-web.js";
-import { openDesk, shown, watch } from "./http-desk.js";
+import { manualHttp, shown, watch } from "./http-desk.js";
 
 let directory: string;
 let node: RunningNode;
@@ -187,7 +187,7 @@ test.each(["", ".", "..", 7])(
 
 /** A client that has found the log `orders`, with the id 1. */
 async function found(consistency: "local" | "linearizable" = "linearizable") {
-  const desk = openDesk();
+  const desk = manualHttp();
   const log = desk.client.log("orders", { create: true });
   watch(log.read(0, { consistency }));
   await (await desk.next()).findLog(1);
@@ -205,7 +205,7 @@ test.each(["local", "linearizable"] as const)(
 );
 
 test("a server that doesn't know a log is asked a second time", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   watch(client.log("orders").produce("x"));
   await (await next()).refuse("unknown-log");
   await (await next()).findLog(2);
@@ -222,14 +222,14 @@ test("an append doesn't create a log again that was found and then deleted", asy
 });
 
 test("an append doesn't create a log whose lookup has failed for another reason", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   watch(client.log("orders", { create: true }).produce("x"));
   await (await next()).refuse("cannot-confirm");
   expect((await next(50)).line).toBe("b GET /logs/orders/data");
 });
 
 test("a log that doesn't exist yet keeps its object and its option create", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const log = client.log("orders", { create: true });
   const missTwice = async (): Promise<void> => {
     await (await next()).refuse("unknown-log");
@@ -245,7 +245,7 @@ test("a log that doesn't exist yet keeps its object and its option create", asyn
 });
 
 test("an answer without the id of a log isn't taken for a lookup or a creation", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   watch(client.log("orders", { create: true }).produce("x"));
   await (await next()).answer({});
   await (await next(50)).refuse("unknown-log");
@@ -256,7 +256,7 @@ test("an answer without the id of a log isn't taken for a lookup or a creation",
 });
 
 test("if two lookups at once find different logs, the first answer counts", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const log = client.log("orders");
   const slow = watch(log.read(0));
   watch(log.read(1));
@@ -310,7 +310,7 @@ test("after deleteLog, the name gives a new object", async () => {
 });
 
 test("the name of a log or a cursor never changes the rest of a path", async () => {
-  const { client, next, requests } = openDesk();
+  const { client, next, requests } = manualHttp();
   const [name, encoded] = ["a/b?c#d", "a%2Fb%3Fc%23d"];
   watch(client.deleteLog(name));
   expect((await next()).url.pathname).toBe(`/logs/${encoded}/data`);

@@ -1,10 +1,10 @@
 /** What a worker needs over HTTP, where no keepalive shows that a server has frozen. */
 import { expect, test } from "vitest";
 
-import { openDesk } from "./http-desk.js";
+import { manualHttp } from "./http-desk.js";
 
 test("an idle worker leaves a silent server before a new leader gives up on it", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   const errors: unknown[] = [];
   const worker = client
     .log("mails")
@@ -28,7 +28,7 @@ test("an idle worker leaves a silent server before a new leader gives up on it",
 });
 
 test("a client has closed only when its workers have left", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   client
     .log("mails")
     .queue("senders")

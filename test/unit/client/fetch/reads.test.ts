@@ -5,15 +5,23 @@ import { HttpClient, json } from "../../../../src/client/http.js";
 import { startGateway } from "../../http/harness.js";
 import { MemoryNode } from "../../http/memory-services.js";
 import { failureOf, until } from "../grpc/fake-cluster.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 import { abstaining, FakeWeb } from "./fake-web.js";
-import { linesOf, openDesk, shown, timestamp, timestampMs, watch, watchLoop } from "./http-desk.js";
-import { Reading, Writing, sceneOf } from "./scene.js";
+import {
+  linesOf,
+  manualHttp,
+  shown,
+  timestamp,
+  timestampMs,
+  watch,
+  watchLoop,
+} from "./http-desk.js";
+import { fixtureOf, Reading, Writing } from "./scene.js";
 
 test("a loop gives the same records whatever size the parts of an answer have", async () => {
   const bytes = new TextEncoder().encode(`\n${linesOf(0)}\r\n${linesOf(1, 2)} `);
   for (const size of [1, 2, 7, 50, 100, bytes.length]) {
-    const { client, next } = openDesk();
+    const { client, next } = manualHttp();
     const read = watch(client.stream("k").read());
     // The consumer first asks where the log starts.
     await (await next()).answer({ messages: [], next: 0 });
@@ -29,7 +37,7 @@ test.each([
   ["ends in the middle of a line", linesOf(1).slice(0, 9)],
   ["has a line without a record, although the loop has no key", '{"next":9}\n'],
 ])("an answer that %s isn't the end of the log", async (_, text) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0 }));
   const stream = await (await next()).stream();
   await stream.write(linesOf(0));
@@ -44,7 +52,7 @@ test.each([
   ["a read", (client: HttpClient) => watch(client.read(0))],
   ["an append", (client: HttpClient) => watch(client.produce("a"))],
 ])("%s tries the other server, even if another call has just left it", async (_, start) => {
-  const { client, clock, next, requests } = openDesk();
+  const { client, clock, next, requests } = manualHttp();
   start(client);
   const first = await next();
   await first.breakOff();
@@ -56,7 +64,7 @@ test.each([
 });
 
 test("a record may take longer than the loop's time limit while parts of it arrive", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0, timeoutMs: 4000 }));
   const stream = await (await next()).stream();
   for (const part of linesOf(0).split("")) {
@@ -68,7 +76,7 @@ test("a record may take longer than the loop's time limit while parts of it arri
 });
 
 test("a loop without follow gives each silent server twice the time of the one before", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   watchLoop(client.consume({ from: 0, timeoutMs: 60_000 }));
   for (const [pauseMs, patienceMs] of [
     [0, 3000],
@@ -84,7 +92,7 @@ test("a loop without follow gives each silent server twice the time of the one b
 });
 
 test("a loop that follows gives each silent server twice the time of the one before", async () => {
-  const { client, clock, next, requests } = openDesk();
+  const { client, clock, next, requests } = manualHttp();
   watchLoop(client.consume({ from: 0, follow: true }));
   for (const patienceMs of [3000, 6000, 12_000]) {
     await (await next()).stream();
@@ -98,7 +106,7 @@ test("a loop that follows gives each silent server twice the time of the one bef
 });
 
 test("a loop that follows leaves a server that never starts its answer, even if no record is missing", async () => {
-  const { client, next } = openDesk({ readTimeoutMs: 1000 });
+  const { client, next } = manualHttp({ readTimeoutMs: 1000 });
   watchLoop(client.consume({ from: 0, follow: true }));
   await next();
   expect(await next(1100)).toMatchObject({
@@ -108,7 +116,7 @@ test("a loop that follows leaves a server that never starts its answer, even if 
 });
 
 test("after a reconnect, a quiet loop asks for its last record until it has got an answer", async () => {
-  const { client, next } = openDesk({ servers: ["http://a.test"] });
+  const { client, next } = manualHttp({ servers: ["http://a.test"] });
   const loop = watchLoop(client.consume({ from: 0, follow: true }));
   const first = await (await next()).stream();
   await first.write(linesOf(0));
@@ -128,7 +136,7 @@ test("after a reconnect, a quiet loop asks for its last record until it has got 
 });
 
 test("after a failure, a loop reads on if the leader has more records than the server gave", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0 }));
   await (await next()).breakOff();
   const behind = await (await next(100)).stream();
@@ -145,7 +153,7 @@ test("after a failure, a loop reads on if the leader has more records than the s
 });
 
 test("after a failure, a local loop ends without asking the leader", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0, consistency: "local" }));
   await (await next()).breakOff();
   await (await (await next(100)).stream()).end();
@@ -157,7 +165,7 @@ test.each([
   ["a record after progress", `{"next":5}\n${linesOf(7)}`, [7], "8"],
   ["progress around a record", `{"next":2}\n${linesOf(3)}{"next":9}\n`, [3], "9"],
 ])("a loop by key that gets %s at once stands after both", async (_, text, offsets, from) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0, key: "k", follow: true }));
   const stream = await (await next()).stream();
   await stream.write(text);
@@ -171,7 +179,7 @@ test.each([
 });
 
 test("a loop by key takes no mark from a log that it hasn't searched again", async () => {
-  const { client, next, requests } = openDesk({ servers: ["http://a.test"] });
+  const { client, next, requests } = manualHttp({ servers: ["http://a.test"] });
   const loop = watchLoop(client.consume({ from: 0, key: "k", follow: true }));
   const stream = await (await next()).stream();
   await stream.write('{"next":3}\n');
@@ -192,7 +200,7 @@ test.each([
   [-3, "-3", { messages: [shown(4)], next: 5 }, "4"],
   [undefined, "earliest", { messages: [], next: 6 }, "6"],
 ])("a loop from %j asks a server where that is", async (from, asked, page, start) => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   watchLoop(client.consume({ from }));
   const question = await next();
   expect(question.query).toMatchObject({ from: asked, limit: "1" });
@@ -201,7 +209,7 @@ test.each([
 });
 
 test("only a value that is marked as base64 is decoded", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   for (const [encoding, message] of [
     ["base64", new Uint8Array([0xff, 0, 0x80])],
     [undefined, "/wCA"],
@@ -216,7 +224,7 @@ const readTimeoutMs = 10_000;
 
 test("a program may take longer for each record than the time limit for a server's answer", async () => {
   const web = new FakeWeb(1);
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const servers = web.servers.map(({ url }) => url);
   const client = new HttpClient({ servers, fetch: web.fetch, clock, readTimeoutMs });
   onTestFinished(() => client.close());
@@ -230,7 +238,7 @@ test("a program may take longer for each record than the time limit for a server
 });
 
 test("a loop may last for hours while records arrive", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   let sent = 0;
   const pull = async (body: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
     await new Promise<void>((resolve) => clock.setTimer(readTimeoutMs / 5, resolve));
@@ -258,7 +266,7 @@ test("a loop may last for hours while records arrive", async () => {
 
 test("a loop recovers from the last of many breaks as quickly as from the first", async () => {
   const web = new FakeWeb(2);
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const servers = web.servers.map(({ url }) => url);
   const client = new HttpClient({ servers, fetch: web.fetch, clock });
   const records = client.consume({ from: 0, follow: true });
@@ -337,7 +345,7 @@ test("a loop that follows a key continues after the last progress", async () => 
 
 test("a loop leaves a quiet stream by key only if another server has a record with the key", async () => {
   const web = new FakeWeb(2);
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const pages: string[] = [];
   let found: readonly object[] = [];
   const client = new HttpClient({
@@ -408,7 +416,7 @@ test("if many programs update a stream at once, each update sees all earlier rec
 
 describe("a loop that follows", () => {
   test("moves from a server that hangs to one that has the next record, and misses none", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     const [first] = servers;
     web.append("one", "two");
     const reading = new Reading(client, { follow: true });
@@ -427,7 +435,7 @@ describe("a loop that follows", () => {
   });
 
   test("fails if the log was replaced by a shorter one", async () => {
-    const { web, clock, client, servers } = sceneOf(1);
+    const { web, clock, client, servers } = fixtureOf(1);
     web.append("one", "two", "three");
     const reading = new Reading(client, { follow: true });
     await turns();
@@ -448,7 +456,7 @@ describe("a loop that follows", () => {
   });
 
   test("finds the third server if the second one hangs too", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     web.append("one");
     const reading = new Reading(client, { follow: true });
     await turns();
@@ -462,7 +470,7 @@ describe("a loop that follows", () => {
   });
 
   test("finds the third server if the second one lacks the record", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     web.append("one");
     const reading = new Reading(client, { follow: true });
     await turns();
@@ -474,7 +482,7 @@ describe("a loop that follows", () => {
   });
 
   test("leaves a server that hangs before its stream has started", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     servers[0].life = "hung";
     web.append("one");
     const reading = new Reading(client, { from: 0, follow: true });
@@ -484,7 +492,7 @@ describe("a loop that follows", () => {
   });
 
   test("stays at its server while no other has more records, and asks the others one at a time", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     web.append("one");
     const reading = new Reading(client, { follow: true });
     await clock.advance(61_000);
@@ -497,7 +505,7 @@ describe("a loop that follows", () => {
   });
 
   test("stays at its server if a record arrives while another server is asked", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     web.append("one");
     const reading = new Reading(client, { follow: true });
     await turns();
@@ -512,7 +520,7 @@ describe("a loop that follows", () => {
   });
 
   test("ignores empty lines, but counts a part of a record as a sign of life", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     web.append("one");
     const reading = new Reading(client, { follow: true });
     await turns();
@@ -532,7 +540,7 @@ describe("a loop that follows", () => {
   });
 
   test("stays at the only server", async () => {
-    const { web, clock, client, servers } = sceneOf(1);
+    const { web, clock, client, servers } = fixtureOf(1);
     const reading = new Reading(client, { from: 0, follow: true });
     await clock.advance(60_000);
     expect(servers[0].asked("follow=")).toBe(1);
@@ -547,7 +555,7 @@ describe("a loop that follows", () => {
   });
 
   test("opens a new connection if the only server has a record that its stream doesn't deliver", async () => {
-    const { web, clock, client, servers } = sceneOf(1);
+    const { web, clock, client, servers } = fixtureOf(1);
     const reading = new Reading(client, { from: 0, follow: true });
     await turns();
     servers[0].forgetStreams();
@@ -558,7 +566,7 @@ describe("a loop that follows", () => {
   });
 
   test("leaves no stream, request or timer when it ends", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     const stop = new AbortController();
     const reading = new Reading(client, { follow: true, signal: stop.signal });
     servers[1].life = "hung";
@@ -574,7 +582,7 @@ describe("a loop that follows", () => {
 
 describe("a loop that does not follow", () => {
   test("continues at another server if one falls silent in the middle of its answer", async () => {
-    const { web, clock, client, servers } = sceneOf(3, { readTimeoutMs: 5000 });
+    const { web, clock, client, servers } = fixtureOf(3, { readTimeoutMs: 5000 });
     web.append("one", "two");
     servers[0].endOffset = 1;
     const { fetch } = web;
@@ -633,7 +641,7 @@ describe("a loop that does not follow", () => {
 test.each([false, true])(
   "a loop may start after the end of the log (follow: %j)",
   async (follow) => {
-    const { web, clock, client } = sceneOf();
+    const { web, clock, client } = fixtureOf();
     web.append("one");
     const reading = new Reading(client, { from: 2, follow });
     await clock.advance(10_000);
@@ -646,7 +654,7 @@ test.each([false, true])(
 );
 
 test("a loop gives no more records of an answer once its signal aborts", async () => {
-  const { web, client, servers } = sceneOf();
+  const { web, client, servers } = fixtureOf();
   const leaving = new AbortController();
   const records = client.consume({ from: 0, follow: true, signal: leaving.signal });
   const first = records.next();
@@ -659,7 +667,7 @@ test("a loop gives no more records of an answer once its signal aborts", async (
 });
 
 test("a server may be named twice, with or without a slash at its end", async () => {
-  const { web, clock, servers } = sceneOf(2);
+  const { web, clock, servers } = fixtureOf(2);
   const [first, second] = servers.map(({ url }) => url);
   const urls = [first ?? "", `${first ?? ""}/`, `${second ?? ""}/`];
   const client = new HttpClient({ servers: urls, fetch: web.fetch, clock });
@@ -760,7 +768,7 @@ test("a loop reads only a little ahead of a slow caller", async () => {
 
 describe("a loop without a quorum", () => {
   test("gives every record that is there, and then says that the end can't be confirmed", async () => {
-    const { web, clock, client } = sceneOf(2);
+    const { web, clock, client } = fixtureOf(2);
     web.append("one", "two");
     web.canConfirm = false;
     const reading = new Reading(client, {});
@@ -772,7 +780,7 @@ describe("a loop without a quorum", () => {
   });
 
   test("ends once there is a quorum again, with the records that came meanwhile", async () => {
-    const { web, clock, client } = sceneOf(2);
+    const { web, clock, client } = fixtureOf(2);
     web.append("one");
     web.canConfirm = false;
     const reading = new Reading(client, { timeoutMs: 60_000 });
@@ -786,7 +794,7 @@ describe("a loop without a quorum", () => {
 });
 
 test("a loop without follow fails at its timeout if no server answers", async () => {
-  const { web, clock, client, servers } = sceneOf();
+  const { web, clock, client, servers } = fixtureOf();
   web.append("one");
   for (const server of servers) server.life = "hung";
   const reading = new Reading(client, { timeoutMs: 5000 });
@@ -798,7 +806,7 @@ test("a loop without follow fails at its timeout if no server answers", async ()
 
 describe("a read", () => {
   test("asks the next server before its time is up if one doesn't answer", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     web.append("one");
     servers[0].life = "hung";
     const reading = client.read(0);
@@ -813,7 +821,7 @@ describe("a read", () => {
 });
 
 test("a read fails at its timeout if no server answers", async () => {
-  const { web, clock, client, servers } = sceneOf();
+  const { web, clock, client, servers } = fixtureOf();
   for (const server of servers) server.life = "hung";
   const reading = client.read(0, { timeoutMs: 5000 }).catch((error: unknown) => error);
   await clock.advance(6000);
@@ -823,7 +831,7 @@ test("a read fails at its timeout if no server answers", async () => {
 
 describe("the current server, which all calls share,", () => {
   test("changes only once when several calls fail at the same one", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     web.append("one");
     servers[0].life = "gone";
     const reading = new Reading(client, { from: 0 });
@@ -836,7 +844,7 @@ describe("the current server, which all calls share,", () => {
   });
 
   test("changes for appends too when a loop leaves a server that hangs", async () => {
-    const { web, clock, client, servers } = sceneOf();
+    const { web, clock, client, servers } = fixtureOf();
     const reading = new Reading(client, { follow: true });
     await turns();
     servers[0].life = "hung";
@@ -849,7 +857,7 @@ describe("the current server, which all calls share,", () => {
   });
 
   test("doesn't change again when a loop leaves a server that appends have already left", async () => {
-    const { clock, client, servers } = sceneOf();
+    const { clock, client, servers } = fixtureOf();
     const reading = new Reading(client, { follow: true });
     await turns();
     servers[0].life = "hung";

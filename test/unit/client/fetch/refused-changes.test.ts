@@ -1,10 +1,10 @@
 /** A refused change of a log or a cursor is sent again exactly if the server calls it retryable. */
 import { expect, test } from "vitest";
 
-import { openDesk, watch } from "./http-desk.js";
+import { manualHttp, watch } from "./http-desk.js";
 
 test("a change waits until a new leader has heard from all members", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const call = watch(client.createLog("orders"));
   await (await next()).refuse("unsafe-change", { retryable: true });
   await (await next(100)).answer({ id: 1, name: "orders" });
@@ -12,14 +12,14 @@ test("a change waits until a new leader has heard from all members", async () =>
 });
 
 test("a change fails at once if a member is too old for it", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const call = watch(client.createLog("orders"));
   await (await next()).refuse("unsafe-change", { retryable: false });
   expect(call.error).toMatchObject({ code: "unsafe-change", outcome: "not_applied" });
 });
 
 test("a following loop fails if the cluster has no room for its cursor", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const loop = watch(client.consume({ cursor: "billing", follow: true }).next());
   await (await next()).refuse("unknown-cursor");
   await (await next()).answer({ id: 0, startOffset: 0 });
@@ -30,7 +30,7 @@ test("a following loop fails if the cluster has no room for its cursor", async (
 });
 
 test("setCursor waits out a retryable refusal, and ends with a lasting one", async () => {
-  const { client, next } = openDesk();
+  const { client, next } = manualHttp();
   const call = watch(client.setCursor("billing", 0));
   await (await next()).answer({ id: 0, startOffset: 0 });
   await (await next()).refuse("unsafe-change", { retryable: true });

@@ -8,20 +8,20 @@ import type {
   HttpProduceOptions,
 } from "../../../../src/client/http.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 import { FakeWeb } from "./fake-web.js";
 import type { FakeServer } from "./fake-web.js";
 
-export interface Scene {
+export interface Fixture {
   readonly web: FakeWeb;
-  readonly clock: HandClock;
+  readonly clock: ManualClock;
   readonly client: HttpClient;
   readonly servers: readonly [FakeServer, FakeServer, FakeServer];
 }
 
-export function sceneOf(count = 3, options: Partial<HttpClientOptions> = {}): Scene {
+export function fixtureOf(count = 3, options: Partial<HttpClientOptions> = {}): Fixture {
   const web = new FakeWeb(count);
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const client = new HttpClient({
     servers: web.servers.map(({ url }) => url),
     fetch: web.fetch,
@@ -29,7 +29,7 @@ export function sceneOf(count = 3, options: Partial<HttpClientOptions> = {}): Sc
     ...options,
   });
   onTestFinished(() => client.close());
-  return { web, clock, client, servers: web.servers as unknown as Scene["servers"] };
+  return { web, clock, client, servers: web.servers as unknown as Fixture["servers"] };
 }
 
 /** The answer of a node that knows no leader. */

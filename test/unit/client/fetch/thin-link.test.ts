@@ -1,10 +1,10 @@
 /** An upload that needs longer than the usual try. */
 import { expect, test } from "vitest";
 
-import { openDesk } from "./http-desk.js";
+import { manualHttp } from "./http-desk.js";
 
 test("the repeat of a large append may take the rest of the call's time", async () => {
-  const { client, clock, next } = openDesk();
+  const { client, clock, next } = manualHttp();
   const pass = async (seconds: number): Promise<void> => {
     for (let nth = 0; nth < seconds; nth += 1) await clock.advance(1000);
   };

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { refusal } from "./fake-cluster.js";
 import { turns } from "../hand-clock.js";
-import { AppendStream, HandNodes, leaderIs, watch } from "./hand-nodes.js";
+import { AppendStream, leaderIs, ManualNodes, watch } from "./hand-nodes.js";
 
 function summaryOf({ address, isCancelled, texts }: AppendStream) {
   return [address, isCancelled ? "cancelled" : "open", texts];
@@ -11,7 +11,7 @@ function summaryOf({ address, isCancelled, texts }: AppendStream) {
 
 describe("a stream of appends", () => {
   test("is given more time with each try until the node accepts it, and carries nothing before", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     nodes.members = ["a:1"];
     nodes.acceptMs = 3000;
     watch(nodes.client().produce("a"));
@@ -25,7 +25,7 @@ describe("a stream of appends", () => {
   });
 
   test("stays open while a slow leader works on an append, however long the stream was idle", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client();
     watch(client.produce("a"));
     await turns();
@@ -38,7 +38,7 @@ describe("a stream of appends", () => {
   });
 
   test("is given up before it is accepted if the other nodes have elected another leader", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     nodes.acceptMs = 60_000;
     watch(nodes.client().produce("a"));
     await turns();
@@ -51,7 +51,7 @@ describe("a stream of appends", () => {
   });
 
   test("reaches a slow follower if the leader never accepts one", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     nodes.acceptMs = 1500;
     nodes.calls = (address) =>
       address === "a:1" ? { produceBatch: () => new AppendStream(address) } : {};
@@ -62,7 +62,7 @@ describe("a stream of appends", () => {
 
   // Meanwhile, the node may have relayed the append to another leader, which hangs.
   test("is opened again, once, if its silent node has been elected again", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     watch(nodes.client().produce("a"));
     await turns();
     nodes.term = 3;
@@ -76,7 +76,7 @@ describe("a stream of appends", () => {
   });
 
   test("is closed ten seconds after its last answer, not after its first", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client();
     for (const offset of [0, 1]) {
       watch(client.produce("a"));
@@ -90,7 +90,7 @@ describe("a stream of appends", () => {
   });
 
   test("delivers the answers that were buffered at its end, and takes no more appends", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client();
     const first = watch(client.produce("a"));
     await turns();
@@ -116,7 +116,7 @@ describe("a stream of appends", () => {
       "not_applied",
     ],
   ] as const)("that %s leaves a true outcome", async (_, how, code, outcome) => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const call = watch(nodes.client().produce("a", { timeoutMs: 500 }));
     await turns();
     nodes.acceptMs = Infinity;
@@ -126,7 +126,7 @@ describe("a stream of appends", () => {
   });
 
   test("that the caller may not use fails all waiting calls at once, and later calls try again", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client({
       bufferedBytesMax: 18,
       batchRecordsMax: 1,
@@ -146,7 +146,7 @@ describe("a stream of appends", () => {
   });
 
   test("that ends because a message is too large fails only the call that is too large", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client();
     const calls = ["large", "small"].map((text) => watch(client.produce(text)));
     await turns();
@@ -161,7 +161,7 @@ describe("a stream of appends", () => {
   });
 
   test("isn't opened for a producer that was closed while it looked for the leader", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     nodes.calls = () => ({
       status: async () =>
         new Promise((resolve) => nodes.clock.setTimer(100, () => resolve(nodes.status()))),
@@ -177,7 +177,7 @@ describe("a stream of appends", () => {
 
 describe("a refused append", () => {
   test("is known not to be applied once the log has said that its sequence is too old", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const call = watch(nodes.client().produce("a", { timeoutMs: 100 }));
     await turns();
     await nodes.appends.end("broken");
@@ -190,7 +190,7 @@ describe("a refused append", () => {
   test.each(["overloaded", "disk-full"] as const)(
     "waits after %s, even if more calls arrive, and then goes to the same node",
     async (code) => {
-      const nodes = new HandNodes();
+      const nodes = new ManualNodes();
       const client = nodes.client();
       watch(client.produce("a"));
       await turns();
@@ -205,7 +205,7 @@ describe("a refused append", () => {
   );
 
   test("goes to a named leader at once each time, but pauses if nodes keep naming each other", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client();
     const passOn = async (): Promise<boolean> => {
       const next = nodes.appends.address === "a:1" ? "b:1" : "a:1";
@@ -225,7 +225,7 @@ describe("a refused append", () => {
   });
 
   test("goes to the leader that the end of its stream names", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     watch(nodes.client().produce("a"));
     await turns();
     await nodes.appends.end(leaderIs("b:1"));
@@ -233,7 +233,7 @@ describe("a refused append", () => {
   });
 
   test("goes to another node after a pause if its node knows no leader", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     watch(nodes.client().produce("a"));
     await turns();
     await nodes.appends.refuse(refusal("no-leader"));
@@ -245,7 +245,7 @@ describe("a refused append", () => {
 
 describe("the receipts of an append", () => {
   test("describe an original with another count only for a producer with an id", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client();
     const ends: unknown[] = [];
     for (const options of [{ id: "p", sequence: 1 }, {}]) {
@@ -265,7 +265,7 @@ describe("the time of an append", () => {
     ["almost the whole time of a call that waits for copies", [20_000], 3, 19_500],
     ["three quarters of a short time to wait for copies", [400], 3, 300],
   ] as const)("at a node is %s", async (_, limitsMs, w, expectedMs) => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client({ requestTimeoutMs: 5000 });
     for (const timeoutMs of limitsMs) watch(client.produce("a", { timeoutMs, w }));
     await turns();
@@ -274,7 +274,7 @@ describe("the time of an append", () => {
   });
 
   test("may end with an unknown outcome, which only a producer with an id may retry", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client({ deliveryTimeoutMs: 100 });
     const producers = [client.producer(), client.producer({ id: "p", sequence: 1 })];
     const calls = producers.map((producer) => watch(producer.produce("a")));
@@ -286,7 +286,7 @@ describe("the time of an append", () => {
   });
 
   test("to wait for others counts from its first call", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client({ lingerMs: 100 });
     for (const text of ["a", "b"]) {
       watch(client.produce(text));
@@ -298,7 +298,7 @@ describe("the time of an append", () => {
   });
 
   test("to wait for others ends as soon as the buffer is full", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const client = nodes.client({ lingerMs: 10_000, bufferedBytesMax: 12 });
     for (const text of ["a", "b"]) watch(client.produce(text));
     await turns();
@@ -311,7 +311,7 @@ test.each([
   ["waits for copies and still has its caller isn't withdrawn", "all", false, 0],
   ["was given up but doesn't wait for copies isn't withdrawn", "majority", true, 0],
 ] as const)("an append that %s", async (_, w, isGivenUp, count) => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const producer = nodes.client().producer();
   const leaving = new AbortController();
   watch(producer.produce("a", { w, signal: leaving.signal }));
@@ -325,7 +325,7 @@ test.each([
 });
 
 test("flush() waits for every earlier call, even after one has failed, and for no later call", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ bufferedBytesMax: 12, batchRecordsMax: 1 });
   // One call is sent, one is in the buffer, and one waits for room.
   for (const text of ["a", "b", "c"]) watch(client.produce(text));
@@ -340,7 +340,7 @@ test("flush() waits for every earlier call, even after one has failed, and for n
 });
 
 test("each call keeps the process alive exactly until it ends, however it ends", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ bufferedBytesMax: 18, whenFull: "reject" });
   const leaving = new AbortController();
   watch(client.produce("a", { signal: leaving.signal }));
@@ -357,7 +357,7 @@ test("each call keeps the process alive exactly until it ends, however it ends",
 });
 
 test("a closed producer leaves no timer, and has ended the calls that waited for room", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const producer = nodes.client().producer({ bufferedBytesMax: 6 });
   watch(producer.produce("a"));
   await turns();
@@ -374,7 +374,7 @@ test("a closed producer leaves no timer, and has ended the calls that waited for
 });
 
 test("a producer accepts what is exactly at a limit, and refuses what is just beyond it", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   client.producer({ id: "é".repeat(63) });
   expect(() => client.producer({ id: `${"é".repeat(63)}x` })).toThrow("126 bytes");
@@ -395,14 +395,14 @@ test("a producer accepts what is exactly at a limit, and refuses what is just be
 });
 
 test("a value that is a view of a larger array is appended without the bytes around it", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   watch(nodes.client().produce(new TextEncoder().encode("secret value secret").subarray(7, 12)));
   await turns();
   expect(nodes.appends.texts).toEqual([["value"]]);
 });
 
 test("the client's flush also waits for the appends of producers", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   watch(client.producer().produce("a"));
   const flushed = watch(client.flush());
@@ -413,7 +413,7 @@ test("the client's flush also waits for the appends of producers", async () => {
 });
 
 test("an append that was given up and then refused frees its buffer only once", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ bufferedBytesMax: 100, whenFull: "reject" });
   const value = "x".repeat(90);
   const leaving = new AbortController();
@@ -427,7 +427,7 @@ test("an append that was given up and then refused frees its buffer only once", 
 });
 
 test("the next append leaves a turn before a program that waits for room makes more calls", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ batchRecordsMax: 1, bufferedBytesMax: 200 });
   for (const letter of ["a", "b"]) watch(client.produce(letter.repeat(90)));
   await turns();
@@ -437,7 +437,7 @@ test("the next append leaves a turn before a program that waits for room makes m
 });
 
 test("loops that wait for room share it", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ bufferedBytesMax: 400 });
   for (const letter of "xxxx") watch(client.produce(letter.repeat(90)));
   const loop = async (letter: string): Promise<void> => {
@@ -453,7 +453,7 @@ test("loops that wait for room share it", async () => {
 });
 
 test("closing the client ends a wait for room without another turn of the event loop", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ bufferedBytesMax: 100 });
   watch(client.produce("x".repeat(90)));
   const ready = watch(client.ready());

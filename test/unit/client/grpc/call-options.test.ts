@@ -11,7 +11,7 @@ import {
 import { secretsFrom } from "../../../../src/client/grpc/secrets.js";
 import { linkedAbort, onAbort } from "../../../../src/common/abort.js";
 import { tracesMax } from "../../../../src/common/traceparent.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 function trace(nth: number, flags: "00" | "01"): string {
   return `00-${String(nth + 1).padStart(32, "0")}-${"1".repeat(16)}-${flags}`;
@@ -43,7 +43,7 @@ test.each([
   [{ token: "with space" }, "Option token"],
   [{ token: "line\n" }, "Option token"],
 ])("the secrets %j are refused", (options, text) => {
-  expect(() => secretsFrom(options, new HandClock())).toThrow(text);
+  expect(() => secretsFrom(options, new ManualClock())).toThrow(text);
 });
 
 test("an option that is undefined keeps its default, and a producer inherits the client's limits", () => {

@@ -7,10 +7,10 @@ import { MessageChannel } from "node:worker_threads";
 
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { Client, PartedClient } from "../../../../src/client/client.js";
+import { Client, InternalClient } from "../../../../src/client/client.js";
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
 import { HttpClient } from "../../../../src/client/http.js";
-import { Hold } from "../../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../../src/client/core/open-calls.js";
 import type { ClientOptions } from "../../../../src/client/grpc/options.js";
 import type { ConsumedRecord } from "../../../../src/client/grpc/record.js";
 import { encodeRecords } from "../../../../src/common/record.js";
@@ -20,7 +20,7 @@ import { requireAddress } from "../../../../src/wire/addresses.js";
 import { failureOf, FakeCluster, refusal, statusOf, until } from "./fake-cluster.js";
 import { nodeOf } from "../answers.js";
 import type { NodeAnswers } from "../answers.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 function clientOf(cluster: FakeCluster, options: Partial<ClientOptions> = {}): Client {
   const client = new Client({ servers: cluster.addresses, ...options });
@@ -100,20 +100,24 @@ describe("read", () => {
 });
 
 /** A client whose nodes are plain objects with the given calls. */
-function clientOn(clock: HandClock, node: NodeAnswers): Client {
+function clientOn(clock: ManualClock, node: NodeAnswers): Client {
   const channels = {
     to: () => nodeOf(node),
     keepOnly: () => undefined,
     close: async () => Promise.resolve(),
   };
-  const parts = { channels, hold: new Hold(), attend: async <T>(work: Promise<T>) => work };
-  const client = new PartedClient({ servers: ["a:1", "b:1"], clock }, parts);
+  const parts = {
+    channels,
+    hold: new ProcessKeepAlive(),
+    attend: async <T>(work: Promise<T>) => work,
+  };
+  const client = new InternalClient({ servers: ["a:1", "b:1"], clock }, parts);
   onTestFinished(async () => client.close());
   return client;
 }
 
 test("a read ends at its timeout, even if no node has listed the members yet", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const client = clientOn(clock, {
     status: async () => new Promise<never>(() => undefined),
     read: async () => Promise.reject(refusal("unavailable")),
@@ -127,7 +131,7 @@ test("a read ends at its timeout, even if no node has listed the members yet", a
 });
 
 test("a loop receives a batch even if the batch takes longer to arrive than a node may be silent", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const value = Buffer.from("large");
   const batch = { offset: 0, count: 1, timestampMs: 1, records: encodeRecords([{ value }]) };
   const client = clientOn(clock, {

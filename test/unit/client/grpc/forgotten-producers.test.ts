@@ -3,14 +3,14 @@ import { expect, test } from "vitest";
 
 import { refusal } from "./fake-cluster.js";
 import { turns } from "../hand-clock.js";
-import { HandNodes, watch } from "./hand-nodes.js";
+import { ManualNodes, watch } from "./hand-nodes.js";
 
 function forgottenAt(position: number) {
   return refusal("sequence-too-old", { outcome: "unknown", fields: { position } });
 }
 
 test("every append has a position, and an id that the client makes up starts with ~", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   watch(client.produce("a"));
   watch(client.producer({ id: "till", sequence: 1 }).produce("b"));
@@ -22,7 +22,7 @@ test("every append has a position, and an id that the client makes up starts wit
 });
 
 test("a first try is repeated with a new sequence and the position, which all producers use", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   const call = watch(client.produce("a"));
   await turns();
@@ -39,7 +39,7 @@ test("a first try is repeated with a new sequence and the position, which all pr
 });
 
 test("an append that may have been applied keeps its position, and ends as unknown", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   const call = watch(client.produce("a"));
   await turns();
@@ -55,7 +55,7 @@ test("an append that may have been applied keeps its position, and ends as unkno
 });
 
 test("such an append isn't renumbered after a later one has brought the producer back", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ appendsInFlightMax: 2, batchRecordsMax: 1 });
   // Only calls that aren't ordered overtake each other. These two get the same of 16 producers.
   const first = watch(client.produce("a", { w: 2 }));
@@ -75,7 +75,7 @@ test("such an append isn't renumbered after a later one has brought the producer
 });
 
 test("the position of one cluster isn't sent to another", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   watch(client.produce("a"));
   await turns();
@@ -93,7 +93,7 @@ test.each([
   ["a producer with an id", { id: "till" }, { sequence: 4 }],
   ["an idempotency key", {}, { idempotencyKey: "k" }],
 ])("an append with %s is never sent anew once it may be forgotten", async (_, own, options) => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const producer = nodes.client().producer(own);
   const call = watch(producer.produce("a", options));
   await turns();
@@ -110,7 +110,7 @@ test.each([
 });
 
 test("a producer's own timeout for a request is sent, and so is an append over 4 MiB", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   watch(
     nodes
       .client()

@@ -7,7 +7,7 @@ import { EventEmitter } from "node:events";
 import { Metadata, status } from "@grpc/grpc-js";
 import { onTestFinished } from "vitest";
 
-import { PartedClient } from "../../../../src/client/client.js";
+import { InternalClient } from "../../../../src/client/client.js";
 import type { Client } from "../../../../src/client/client.js";
 import type { ClusterStatus } from "../../../../src/common/api/cluster-status.js";
 import type {
@@ -15,18 +15,18 @@ import type {
   ClientChannels,
   NodeCalls,
 } from "../../../../src/client/grpc/node-calls.js";
-import { Hold } from "../../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../../src/client/core/open-calls.js";
 import type { ClientOptions } from "../../../../src/client/grpc/options.js";
 import { present } from "../../../../src/common/assert.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
-import type { BatchRequest, Together } from "../../../../src/wire/log-codec.js";
+import type { BatchRequest, Multiplexed } from "../../../../src/wire/log-codec.js";
 import { separate } from "../../../../src/wire/log-codec.js";
 import { refusal, statusOf } from "./fake-cluster.js";
 import { nodeOf } from "../answers.js";
 import type { NodeAnswers } from "../answers.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 /** How a stream ends: with a node's error, with a lost connection, or without an error. */
 export type StreamEnd = ProglogError | "broken" | "finished";
@@ -70,7 +70,7 @@ class HandStream extends EventEmitter {
 export class AppendStream extends HandStream {
   readonly requests: BatchRequest[] = [];
 
-  write(message: BatchRequest | Together<BatchRequest>): boolean {
+  write(message: BatchRequest | Multiplexed<BatchRequest>): boolean {
     this.requests.push(...separate(message));
     for (const request of separate(message)) this.emit("request", request);
     return true;
@@ -124,7 +124,7 @@ export class ReadStream extends HandStream {
 }
 
 /** Counts what keeps the process alive. */
-class CountedHold extends Hold {
+class CountedHold extends ProcessKeepAlive {
   count = 0;
 
   override take(): void {
@@ -136,8 +136,8 @@ class CountedHold extends Hold {
   }
 }
 
-export class HandNodes implements ClientChannels {
-  readonly clock = new HandClock();
+export class ManualNodes implements ClientChannels {
+  readonly clock = new ManualClock();
   readonly hold = new CountedHold();
   readonly appendStreams: AppendStream[] = [];
   readonly readStreams: ReadStream[] = [];
@@ -156,7 +156,7 @@ export class HandNodes implements ClientChannels {
     // Every pause is nearly as long as it can be.
     const random = { next: () => 0.99, uuid: () => "00000000-0000-4000-8000-000000000000" };
     const parts = { channels: this, hold, attend: <T>(work: Promise<T>) => work };
-    const client = new PartedClient({ servers: this.members, clock, random, ...options }, parts);
+    const client = new InternalClient({ servers: this.members, clock, random, ...options }, parts);
     onTestFinished(async () => client.close());
     return client;
   }

@@ -3,24 +3,24 @@ import { PassThrough } from "node:stream";
 
 import { expect, test, vi } from "vitest";
 
-import { Lookout } from "../../../../src/client/core/lookout.js";
+import { LivenessProbe } from "../../../../src/client/core/lookout.js";
 import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
 import { hedged } from "../../../../src/client/grpc/hedged-reads.js";
 import type { CallLimits } from "../../../../src/client/grpc/node-calls.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 const never = new Promise<never>(() => undefined);
 const limits = { timeoutMs: 60_000 };
 
 /** @param luckyNth The only request that gets an answer. */
 function behind(nodes: readonly string[], luckyNth = 0) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   let turn = 0;
   const ask = async () => {
     const node = nodes[turn++ % nodes.length];
     return node === "hung" ? never : { term: 1, node };
   };
-  const lookout = new Lookout({ clock, ask, isShared: () => true, othersThan: () => [] });
+  const lookout = new LivenessProbe({ clock, ask, isShared: () => true, othersThan: () => [] });
   const sent: CallLimits[] = [];
   const call = async (_name: string, _request: object, one: CallLimits) =>
     sent.push(one) === luckyNth ? "answer" : never;

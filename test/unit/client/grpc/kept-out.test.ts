@@ -9,12 +9,12 @@ import { AtomicRequests } from "../../../../src/client/grpc/produce/atomic-reque
 import { LeaderWatch } from "../../../../src/client/grpc/produce/leader-watch.js";
 import { Features } from "../../../../src/common/api/features.js";
 import { fromServiceError, statusOfPage } from "../../../../src/wire/call-errors.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 const limits = { signal: new AbortController().signal, deadlineMs: 60_000, timeoutMs: 1000 };
 
 function behindProxy(httpStatus: number) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const asked: string[] = [];
   const call = async (name: string) => {
     if (name === "status") return { clusterId: null, term: 1, members: [], leader: null };

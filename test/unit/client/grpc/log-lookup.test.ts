@@ -5,7 +5,7 @@ import type { ProglogError } from "../../../../src/common/errors.js";
 import type { LogDescription } from "../../../../src/common/api/log-description.js";
 import { refusal } from "./fake-cluster.js";
 import { turns } from "../hand-clock.js";
-import { HandNodes, watch } from "./hand-nodes.js";
+import { ManualNodes, watch } from "./hand-nodes.js";
 
 interface Orders {
   /** The number of the log. Undefined while it doesn't exist. */
@@ -18,7 +18,7 @@ interface Orders {
 
 /** Nodes with at most one named log, which is empty. */
 function start(id: number | undefined) {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const orders: Orders = { id, lookups: 0, creations: 0 };
   const shown = async (name: string): Promise<LogDescription> => {
     if (orders.id === undefined) throw refusal("unknown-log");
@@ -232,7 +232,7 @@ test("an append that runs out of time isn't told that a log is missing because i
 });
 
 test("the producers of many logs take turns to look them up, and a missing log fails alone", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const asked: (() => void)[] = [];
   nodes.calls = () => ({
     findLog: async ({ log: name }) => {
@@ -284,7 +284,7 @@ test("an append is sent although its lookup gets a late answer about an earlier 
 });
 
 /** Holds back the answer to the next call of a kind. Returns a function that delivers it. */
-function delay(nodes: HandNodes, name: "findLog" | "putLog" | "deleteLog"): () => void {
+function delay(nodes: ManualNodes, name: "findLog" | "putLog" | "deleteLog"): () => void {
   const { calls } = nodes;
   let deliver = (): void => undefined;
   const delays = [new Promise<void>((resolve) => (deliver = resolve))];

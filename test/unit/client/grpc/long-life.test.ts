@@ -1,13 +1,13 @@
 /** A client after many calls: its timers, and faults that have passed. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client, PartedClient } from "../../../../src/client/client.js";
-import { Hold } from "../../../../src/client/core/open-calls.js";
+import { Client, InternalClient } from "../../../../src/client/client.js";
+import { ProcessKeepAlive } from "../../../../src/client/core/open-calls.js";
 import type { ClientOptions } from "../../../../src/client/grpc/options.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { GatewayWorld } from "../../gateway/gateway-world.js";
 import { FakeCluster, refusal, until } from "./fake-cluster.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 test("a loop survives any number of faults, as long as records arrive between them", async () => {
   const cluster = await FakeCluster.start(1);
@@ -23,7 +23,7 @@ test("a loop survives any number of faults, as long as records arrive between th
 
 test("a loop leaves the last of many nodes that fall behind as quickly as the first", async () => {
   const world = new GatewayWorld(3);
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const to = world.to.bind(world);
   /** The node that the loop reads from. */
   let reading = "";
@@ -35,8 +35,12 @@ test("a loop leaves the last of many nodes that fall behind as quickly as the fi
     };
     return { ...calls, consumeBatches };
   };
-  const parts = { channels: world, hold: new Hold(), attend: async <T>(work: Promise<T>) => work };
-  const client = new PartedClient({ servers: world.resolved, clock }, parts);
+  const parts = {
+    channels: world,
+    hold: new ProcessKeepAlive(),
+    attend: async <T>(work: Promise<T>) => work,
+  };
+  const client = new InternalClient({ servers: world.resolved, clock }, parts);
   onTestFinished(async () => client.close());
   const records = client.consume({ from: 10, follow: true });
   for (let offset = 10; offset < 20; offset += 1) {

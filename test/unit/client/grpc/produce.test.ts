@@ -10,7 +10,7 @@ import type { Clock } from "../../../../src/common/clock.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { turns } from "../hand-clock.js";
 import { failureOf, FakeCluster, refusal, until } from "./fake-cluster.js";
-import { HandNodes } from "./hand-nodes.js";
+import { ManualNodes } from "./hand-nodes.js";
 
 function clientOf(cluster: FakeCluster, options: Partial<ClientOptions> = {}): Client {
   const client = new Client({ servers: cluster.addresses, ...options });
@@ -767,7 +767,7 @@ describe("a call", () => {
 
   test("ends at its deadline with the error that the nodes keep returning", async () => {
     // With real time, a try could be under way at the deadline, and its outcome would be unknown.
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const failing = failureOf(nodes.client().produce("a", { timeoutMs: 300 }));
     for (let passedMs = 0; passedMs < 300; passedMs += 5) {
       await turns();

@@ -6,11 +6,11 @@ import { present } from "../../../../src/common/assert.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
 import { refusal } from "./fake-cluster.js";
 import { turns } from "../hand-clock.js";
-import { HandNodes, watch } from "./hand-nodes.js";
+import { ManualNodes, watch } from "./hand-nodes.js";
 
 /** Nodes that fail reads with these errors in turn, and then keep failing with the last one. */
 function failingWith(...errors: readonly ProglogError[]) {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const tries: { address: string; timeoutMs: number }[] = [];
   nodes.calls = (address) => ({
     read: async (_, { timeoutMs }) => {
@@ -67,7 +67,7 @@ describe("a read", () => {
   });
 });
 
-async function loopOn(nodes: HandNodes, options: ConsumeOptions) {
+async function loopOn(nodes: ManualNodes, options: ConsumeOptions) {
   const texts: string[] = [];
   const read = async (): Promise<void> => {
     for await (const record of nodes.client().consume(options)) texts.push(record.text());
@@ -84,7 +84,7 @@ describe("a loop", () => {
     ["has more records than it says", 1, ["x", "y"], 1],
     ["has no records", 1, [], 0],
   ] as const)("goes to another node if a batch %s", async (_, offset, values, count) => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const record = { offset: 0, timestampMs: 1, value: Buffer.from("a") };
     nodes.calls = () => ({ read: async () => Promise.resolve(record) });
     const { texts } = await loopOn(nodes, { follow: true });
@@ -99,7 +99,7 @@ describe("a loop", () => {
   });
 
   test("yields the batches that were buffered when its stream ended", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const { texts, loop } = await loopOn(nodes, {});
     nodes.reads.report("finished");
     await turns();
@@ -110,7 +110,7 @@ describe("a loop", () => {
   });
 
   test("that follows outlasts any number of failures, with pauses that are short again after a record", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const { texts, loop } = await loopOn(nodes, { follow: true });
     /** Ends the streams until the loop pauses, and returns how many there were. */
     const failRound = async (): Promise<number> => {
@@ -130,7 +130,7 @@ describe("a loop", () => {
   });
 
   test("moves to the very node that has the record for which it waits", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     nodes.calls = (address) => ({
       read: async ({ offset }) => {
         if (address !== "a:1") throw refusal("unavailable");
@@ -146,7 +146,7 @@ describe("a loop", () => {
   });
 
   test("stays with a node that is only quiet, and confirms the log's length only once", async () => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     let confirmations = 0;
     nodes.calls = () => ({
       read: async ({ consistency }) => {
@@ -171,7 +171,7 @@ describe("a loop", () => {
     ],
     ["doesn't report a failure that came before its last record", ["a"], "unavailable"],
   ] as const)("without follow %s", async (_, values, code) => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const { loop } = await loopOn(nodes, { timeoutMs: 500 });
     await nodes.reads.end(refusal("cannot-confirm"));
     if (values.length > 0) await nodes.reads.give(0, values);
@@ -182,7 +182,7 @@ describe("a loop", () => {
 });
 
 test("a search by time counts trimmed records as old, and fails with any other error", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   let error = refusal("offset-trimmed");
   nodes.calls = () => ({
     read: async ({ offset }) => {
@@ -200,7 +200,7 @@ test("a search by time counts trimmed records as old, and fails with any other e
 });
 
 test("a loop from the earliest record skips only records that were there when it began", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const end = refusal("offset-out-of-range", { fields: { endOffset: 5 } });
   nodes.calls = () => ({ read: async () => Promise.reject(end) });
   const { loop } = await loopOn(nodes, { follow: true });

@@ -7,16 +7,16 @@ import type { ProduceBatchCall } from "../../../../src/client/grpc/node-calls.js
 import { sharedStreams } from "../../../../src/client/grpc/produce/shared-streams.js";
 import type { Clock } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
-import type { BatchRequest, BatchResponse, Together } from "../../../../src/wire/log-codec.js";
+import type { BatchRequest, BatchResponse, Multiplexed } from "../../../../src/wire/log-codec.js";
 import { separate } from "../../../../src/wire/log-codec.js";
-import { HandClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../hand-clock.js";
 
 class Call extends EventEmitter {
   readableEnded = true;
   isCancelled = false;
-  readonly messages: (BatchRequest | Together<BatchRequest>)[] = [];
+  readonly messages: (BatchRequest | Multiplexed<BatchRequest>)[] = [];
 
-  write(message: BatchRequest | Together<BatchRequest>): boolean {
+  write(message: BatchRequest | Multiplexed<BatchRequest>): boolean {
     this.messages.push(message);
     return true;
   }
@@ -32,7 +32,7 @@ class Call extends EventEmitter {
 }
 
 /** Opens streams to one node. `calls` has the real ones. */
-function streams(clock: Clock = new HandClock(), isAccepted = true) {
+function streams(clock: Clock = new ManualClock(), isAccepted = true) {
   const calls: Call[] = [];
   const produceBatch = (): ProduceBatchCall => {
     const call = new Call();
@@ -89,7 +89,7 @@ test("what several producers send in one turn travels in one message, and each g
 });
 
 test("producers learn that the stream was accepted, unless they have given it up", () => {
-  const { calls, open } = streams(new HandClock(), false);
+  const { calls, open } = streams(new ManualClock(), false);
   const [one, other] = [open(), open()];
   one.call.cancel();
   calls[0]?.emit("metadata");
@@ -106,7 +106,7 @@ test("what a producer sent is written although another one gives the stream up f
 });
 
 test("a stream that isn't accepted in time gets no more producers", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const { calls, open } = streams(clock, false);
   const [one] = [open(), open()];
   one.call.cancel();

@@ -8,7 +8,7 @@ import type { ProglogError } from "../../../../src/common/errors.js";
 import type { LogDescription } from "../../../../src/common/api/log-description.js";
 import { refusal } from "./fake-cluster.js";
 import { turns } from "../hand-clock.js";
-import { HandNodes, leaderIs, watch } from "./hand-nodes.js";
+import { leaderIs, ManualNodes, watch } from "./hand-nodes.js";
 
 /** The calls with which a client finds the log that it deletes. */
 const findsLog = {
@@ -19,7 +19,7 @@ const findsLog = {
 
 /** Nodes that fail the calls with these errors in turn, and then keep failing with the last one. */
 function failingWith(...errors: readonly ProglogError[]) {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const tries: { address: string; timeoutMs: number }[] = [];
   nodes.calls = (address) => {
     const fail = async (...given: readonly unknown[]): Promise<never> => {
@@ -130,7 +130,7 @@ test("the tries of a question start short and grow, but never outlast the call",
 });
 
 test("logs() reads all pages, and starts again without repeats if a page fails", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const names = ["a", "p1", "p2", "p3", "p4", "p5"];
   const places = { id: 1, startOffset: 0, endOffset: 0, bytes: 0 };
   const rest = { ...places, retentionBytes: 0, retentionMs: 0 };
@@ -150,7 +150,7 @@ test("logs() reads all pages, and starts again without repeats if a page fails",
 });
 
 test("status() fails if every node refuses the caller, and works once they accept it", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client();
   nodes.calls = () => ({ status: async () => Promise.reject(refusal("unauthenticated")) });
   await expect(client.status()).rejects.toMatchObject({ code: "unauthenticated" });
@@ -160,7 +160,7 @@ test("status() fails if every node refuses the caller, and works once they accep
 });
 
 test("close() ends in time even if the connections never close", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   nodes.close = async () => new Promise<void>((resolve) => nodes.clock.setTimer(60_000, resolve));
   const closed = watch(nodes.client().close());
   await nodes.clock.advance(2000);
@@ -172,7 +172,7 @@ test("close() ends in time even if the connections never close", async () => {
 test.each(["cursor-taken", "permission-denied"] as const)(
   "a commit stays unknown if its repeat is refused with %s",
   async (code) => {
-    const nodes = new HandNodes();
+    const nodes = new ManualNodes();
     const errors = [refusal("outcome-unknown"), refusal(code)];
     const cursor = {
       id: 1,
@@ -201,7 +201,7 @@ test.each<(client: Client) => Promise<unknown>>([
   async (client) => client.deleteLog("a", { timeoutMs: 3001 }),
   async (client) => client.read(0, { timeoutMs: 3001 }),
 ])("a pause between tries ends at the call's deadline (%#)", async (make) => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const fail = async (): Promise<never> => Promise.reject(refusal("unavailable"));
   nodes.calls = () => ({ findLog: fail, read: fail });
   const call = watch(make(nodes.client()));

@@ -1,7 +1,7 @@
 /** `batches()` yields the records of `consume()` in lists, and reading ahead skips none. */
 import { describe, expect, test } from "vitest";
 
-import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { ManualNodes, watch } from "../grpc/hand-nodes.js";
 import { turns } from "../hand-clock.js";
 import { all } from "../queues/cluster.js";
 import { range, simulated, withHttp } from "./scene.js";
@@ -112,7 +112,7 @@ test("a projection from batches keeps a state for each of 256 keys in a few comm
 });
 
 test("the time that the program spends on a list doesn't count towards timeoutMs", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const loop = nodes.client().batches({ from: 0, max: 1, timeoutMs: 100 });
   watch(loop.next());
   await turns();

@@ -9,12 +9,12 @@ import {
   encodeBatchResponse,
 } from "../../../../src/wire/log-codec.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { ManualNodes, watch } from "../grpc/hand-nodes.js";
 import { turns } from "../hand-clock.js";
 import { range, simulated, textsOf } from "./scene.js";
 
 async function chained(count: number, batchRecordsMax = 1) {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ batchRecordsMax });
   await nodes.allowChains(client);
   const calls = range(count).map((text) => watch(client.produce(text)));
@@ -42,7 +42,7 @@ test.each([
   [31, true],
   [32, false],
 ])("beside %i other busy producers, appends are chained: %s", async (count, isChained) => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const client = nodes.client({ batchRecordsMax: 1 });
   await nodes.allowChains(client);
   for (const text of range(count)) watch(client.producer().produce(text));

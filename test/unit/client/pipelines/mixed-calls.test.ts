@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 
 import type { Client, ProglogError } from "../../../../src/index.js";
-import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { ManualNodes, watch } from "../grpc/hand-nodes.js";
 import { turns } from "../hand-clock.js";
 import { all } from "../queues/cluster.js";
 import { endsOf, range, simulated, textsOf, withHttp } from "./scene.js";
@@ -114,7 +114,7 @@ test("plain calls of a series that was given up can't arrive behind later ones",
 });
 
 test("a part of a series that a later one has overtaken isn't sent again", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   nodes.calls = () => ({
     produceSeries: async () => [
       { outcome: "not_applied", code: "sequence-too-old" },

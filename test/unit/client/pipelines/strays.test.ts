@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { present } from "../../../../src/common/assert.js";
 import type { Client } from "../../../../src/index.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { ManualNodes, watch } from "../grpc/hand-nodes.js";
 import { turns } from "../hand-clock.js";
 import { all } from "../queues/cluster.js";
 import { endsOf, range, simulated, textsOf, withHttp } from "./scene.js";
@@ -19,7 +19,7 @@ function mixed(log: Pick<Client, "produce">, name: string, signal?: AbortSignal)
 
 /** Gives up a series, and makes a later call. */
 async function afterSeries(outcome: (sequence: number) => "never" | "unknown") {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const stop = new AbortController();
   const ids: unknown[] = [];
   nodes.calls = () => ({
@@ -78,7 +78,7 @@ test("later calls wait ten minutes for an older leader that can't use up the id"
 });
 
 test("the first plain part of a series shuts out an append that went alone", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const sizes: number[] = [];
   const receipt = { offset: 0, count: 1, timestampMs: 1, duplicate: false };
   nodes.calls = () => ({

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 
 import type { ClientLog, ConsumedRecord } from "../../../../src/index.js";
-import { openDesk } from "../fetch/http-desk.js";
+import { manualHttp } from "../fetch/http-desk.js";
 import { all, start } from "./cluster.js";
 
 const hourMs = 3_600_000;
@@ -57,8 +57,8 @@ test("a typed log doesn't hand on runAt, but copies it with a whole record", asy
 });
 
 describe("runAt", () => {
-  function clientAt(time: string): ReturnType<typeof openDesk> {
-    const desk = openDesk();
+  function clientAt(time: string): ReturnType<typeof manualHttp> {
+    const desk = manualHttp();
     desk.clock.wallNow = () => Date.parse(time);
     return desk;
   }

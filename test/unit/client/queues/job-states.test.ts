@@ -1,7 +1,7 @@
 /** What a program sees of a job's state, and what a worker does with cancellations and limits. */
 import { expect, test } from "vitest";
 
-import { Pace } from "../../../../src/client/core/queues/pace.js";
+import { Prefetch } from "../../../../src/client/core/queues/pace.js";
 import { all, fail, start } from "./cluster.js";
 
 test("a job is looked up in each state, and listed", async () => {
@@ -141,7 +141,7 @@ test("limits hold across workers, and only the newest job of a key runs", async 
 
 test("a worker takes no jobs ahead while the queue has limits", () => {
   const wanted = [true, undefined].map((isLimited) => {
-    const pace = new Pace();
+    const pace = new Prefetch();
     pace.answered({ isLimited });
     pace.started({ count: 10, overrun: 0 });
     pace.ran({ attempt: 1 }, 0);

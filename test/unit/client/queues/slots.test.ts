@@ -1,7 +1,7 @@
 /** Which job gets a worker's free slot, and whose time counts against a job. */
 import { expect, test } from "vitest";
 
-import { Pace } from "../../../../src/client/core/queues/pace.js";
+import { Prefetch } from "../../../../src/client/core/queues/pace.js";
 import { GiveUp } from "../../../../src/index.js";
 import { start } from "./cluster.js";
 
@@ -30,7 +30,7 @@ test.each([
 });
 
 test("a run of quick jobs keeps no slots, until a job is slow", () => {
-  const pace = new Pace();
+  const pace = new Prefetch();
   const kept = Array.from({ length: 20 }, () => pace.ran({ attempt: 1 }, 0, true));
   expect([kept.indexOf(false), pace.ran({ attempt: 1 }, 6, true)]).toEqual([19, true]);
 });

@@ -7,7 +7,7 @@ import { decodeFrom, encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { watch, watchLoop } from "../fetch/http-desk.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { HandNodes } from "../grpc/hand-nodes.js";
+import { ManualNodes } from "../grpc/hand-nodes.js";
 import { turns } from "../hand-clock.js";
 
 const billion = 1_000_000_000;
@@ -20,7 +20,7 @@ const row = (offset: number, key: string): RecordBatch => {
 
 /** Every single read below the end finds a stub. */
 function start(endOffset: number) {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const log = { id: 0, name: "default", compact: true, endOffset, purgeCount: 0 };
   nodes.calls = () => ({
     findLog: async () => Promise.resolve({ ...log } as never),
@@ -122,7 +122,7 @@ test("a table keeps its old state until it has loaded the whole log again", asyn
 });
 
 test("compact waits for all partitions, and reports their common progress", async () => {
-  const nodes = new HandNodes();
+  const nodes = new ManualNodes();
   const asked: unknown[] = [];
   nodes.calls = () => ({
     findLog: async ({ log }) => Promise.resolve({ id: log.length, partitions: 2 } as never),

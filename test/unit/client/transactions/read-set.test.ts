@@ -6,10 +6,10 @@ import { onVersion } from "../../../../src/client/core/keys/key-stream.js";
 import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import { ReadSet } from "../../../../src/client/core/transactions/read-set.js";
 import { callsOf } from "../answers.js";
-import { HandClock } from "../hand-clock.js";
+import { ManualClock } from "../hand-clock.js";
 
 test("of each log's reads in one second, the one with the highest offset is checked", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const reads = new ReadSet({});
   const asked: string[] = [];
   let history = "first";

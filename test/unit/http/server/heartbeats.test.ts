@@ -1,7 +1,7 @@
 /** Streams stay open through load balancers, whatever happened to them before. */
 import { expect, test } from "vitest";
 
-import { HandClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/hand-clock.js";
 import { eventually, RawClient, startGateway } from "../harness.js";
 
 const heartbeatMs = 15_000;
@@ -10,7 +10,7 @@ test.each([
   ["application/x-ndjson", "\r\n \r\n"],
   ["text/event-stream", ": heartbeat\n\n"],
 ])("a stream whose reader was behind gets heartbeats again (%s)", async (type, heartbeat) => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const gateway = await startGateway({ heartbeatMs }, undefined, undefined, clock);
   const value = Buffer.alloc(500_000, "x");
   gateway.node.add(...Array.from({ length: 30 }, () => ({ value })));

@@ -8,7 +8,7 @@ import { resolveHttpOptions } from "../../../../src/http/options.js";
 import { problemAnswer } from "../../../../src/http/response/problem.js";
 import { HttpServer } from "../../../../src/http/server.js";
 import { refusedWith } from "../../../support/refused.js";
-import { HandClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/hand-clock.js";
 import {
   call,
   eventually,
@@ -247,7 +247,7 @@ describe("broken clients", () => {
   });
 
   test("a client that has read a large answer isn't cut off later", async () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const gateway = await startGateway({}, undefined, undefined, clock);
     gateway.node.add({ value: Buffer.alloc(100_000, "x") });
     expect((await call(gateway, "/Data?offset=0")).status).toBe(200);

@@ -27,7 +27,7 @@ import { manualClock, quickDisk } from "../../storage/simulated.js";
 
 const mebibyte = 2 ** 20;
 
-export interface Terms {
+export interface RequestOptions {
   /** A number stands for some producer of this cluster, and a bigint for exactly this id. */
   readonly id?: number | bigint;
   readonly epoch?: number;
@@ -166,14 +166,18 @@ export class RecordNode {
    *
    * @returns The partition's part of the answer.
    */
-  async ask(name: string, request: object, terms: Terms = {}): Promise<Record<string, unknown>> {
+  async ask(
+    name: string,
+    request: object,
+    terms: RequestOptions = {},
+  ): Promise<Record<string, unknown>> {
     const answer = await this.request(name, request, terms);
     const { topics } = answer as { topics: { partitions: Record<string, unknown>[] }[] };
     return topics[0]?.partitions[0] ?? {};
   }
 
   /** Like `ask`, but returns the whole answer. */
-  async request(name: string, request: object, terms: Terms = {}): Promise<unknown> {
+  async request(name: string, request: object, terms: RequestOptions = {}): Promise<unknown> {
     const api = present(
       this.#apis.find((one) => one.name === name),
       "the API is offered",
@@ -189,7 +193,7 @@ export class RecordNode {
   }
 
   /** Starts a Produce. A text has one record for each letter. @returns The offset, or the code. */
-  async post(sequence: number, given: string | readonly KafkaRecord[], terms: Terms = {}) {
+  async post(sequence: number, given: string | readonly KafkaRecord[], terms: RequestOptions = {}) {
     const { id = 7, epoch = 0, timeoutMs = 30_000 } = terms;
     const records =
       typeof given === "string" ? given.split("").map((one) => recordWith(one)) : given;

@@ -6,15 +6,15 @@ import { beforeEach, expect, test } from "vitest";
 
 import type { StateMachine } from "../../../../src/machine/state-machine.js";
 import type { Event, Persist } from "../../../../src/raft/index.js";
-import { SnapshotInstalling } from "../../../../src/replica/snapshot/snapshot-installing.js";
-import type { SnapshotInstallingParts } from "../../../../src/replica/snapshot/snapshot-installing.js";
+import { SnapshotInstaller } from "../../../../src/replica/snapshot/snapshot-installing.js";
+import type { SnapshotInstallerParts } from "../../../../src/replica/snapshot/snapshot-installing.js";
 import type { RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
 import { outcomeOf, settled } from "../../storage/simulated.js";
 
 /** The code under test only passes it on. */
 const machine = Object.create(null) as StateMachine;
 
-let installing: SnapshotInstalling;
+let installing: SnapshotInstaller;
 /** The calls of the port, in order. */
 let calls: string[];
 /** A call with one of these names waits until it's removed. */
@@ -47,7 +47,7 @@ beforeEach(() => {
   [calls, events, appends, tokens, installed, failures] = [[], [], [], [], [], []];
   [held, stopped, faults] = [new Set(), new Set(), new Set()];
   term = 3;
-  installing = new SnapshotInstalling({
+  installing = new SnapshotInstaller({
     raftLog: {
       append: (append: RaftLogAppend, done: () => void) => {
         appends.push(append);
@@ -69,7 +69,7 @@ beforeEach(() => {
     onInstalled: (index: number) => installed.push(index),
     onFailed: ({ message }: Error) => failures.push(message),
     logger: { warn: () => undefined },
-  } as unknown as SnapshotInstallingParts);
+  } as unknown as SnapshotInstallerParts);
 });
 
 /**

@@ -12,8 +12,8 @@ import type {
   SnapshotPart,
   SnapshotRequest,
 } from "../../../../src/replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiving } from "../../../../src/replica/snapshot/snapshot-receiving.js";
-import type { SnapshotReceivingParts } from "../../../../src/replica/snapshot/snapshot-receiving.js";
+import { SnapshotReceiver } from "../../../../src/replica/snapshot/snapshot-receiving.js";
+import type { SnapshotReceiverParts } from "../../../../src/replica/snapshot/snapshot-receiving.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { DiskError } from "../../../../src/storage/disk/disk.js";
 import { manualClock, outcomeOf, quickDisk } from "../../storage/simulated.js";
@@ -72,8 +72,8 @@ function receiver(...transfers: (readonly (SnapshotPart | Error)[])[]) {
     onReceived: nothing,
     reserveBytes: () => reserveBytes,
     onEnd: (_ms: number, isWhole: boolean) => ends.push(isWhole),
-  } as unknown as SnapshotReceivingParts;
-  const receiving = new SnapshotReceiving(parts);
+  } as unknown as SnapshotReceiverParts;
+  const receiving = new SnapshotReceiver(parts);
   const fetch = async () => receiving.fetch("leader", 1);
   const install = async () => (await fetch())?.install();
   return { disk, clock, stop, steps, faults, held, ends, fetch, install };

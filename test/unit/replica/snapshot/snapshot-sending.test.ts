@@ -2,10 +2,7 @@
 import { expect, onTestFinished, test } from "vitest";
 
 import type { HeldSegment, SnapshotPart } from "../../../../src/replica/snapshot/snapshot-parts.js";
-import {
-  SnapshotSending,
-  sendSnapshot,
-} from "../../../../src/replica/snapshot/snapshot-sending.js";
+import { sendSnapshot, SnapshotSender } from "../../../../src/replica/snapshot/snapshot-sending.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { add, openCommitLog, uncached } from "../../storage/commit-log/commit-log-bench.js";
@@ -22,7 +19,7 @@ async function sender() {
   const [ref] = checkpoint.segments;
   if (ref === undefined) throw new Error("there is a segment");
   const ends: boolean[] = [];
-  const sending = new SnapshotSending({
+  const sending = new SnapshotSender({
     read: (request) => sendSnapshot(logs, checkpoint, request),
     clock: manualClock(),
     logger: { info: () => undefined },

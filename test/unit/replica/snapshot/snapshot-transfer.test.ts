@@ -8,11 +8,8 @@ import type {
   SnapshotPart,
   SnapshotSource,
 } from "../../../../src/replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiving } from "../../../../src/replica/snapshot/snapshot-receiving.js";
-import {
-  SnapshotSending,
-  sendSnapshot,
-} from "../../../../src/replica/snapshot/snapshot-sending.js";
+import { SnapshotReceiver } from "../../../../src/replica/snapshot/snapshot-receiving.js";
+import { sendSnapshot, SnapshotSender } from "../../../../src/replica/snapshot/snapshot-sending.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint, CheckpointStore } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
@@ -105,7 +102,7 @@ async function receiver(
     save: async () => Promise.resolve(),
     close: async () => Promise.resolve(),
   };
-  const receiving = new SnapshotReceiving({
+  const receiving = new SnapshotReceiver({
     disk,
     logs,
     checkpoints,
@@ -359,7 +356,7 @@ describe("the rate of a node's snapshots", () => {
   test("is shared by all receivers, and reported as it is used", async () => {
     const clock = manualClock();
     let sentBytes = 0;
-    const sending = new SnapshotSending({
+    const sending = new SnapshotSender({
       read: async function* read() {
         for (;;) yield await Promise.resolve(chunk);
       },

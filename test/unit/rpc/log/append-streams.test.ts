@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import { status } from "@grpc/grpc-js";
 import { describe, expect, test } from "vitest";
 
-import { togetherMax } from "../../../../src/common/api/append-terms.js";
+import { perMessageMax } from "../../../../src/common/api/append-terms.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { countRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
@@ -17,7 +17,7 @@ import { resolveRpcOptions } from "../../../../src/rpc/options.js";
 import { CallGate } from "../../../../src/rpc/server/call-gate.js";
 import type { CallContext } from "../../../../src/rpc/server/call-gate.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
-import { Visit } from "../../../../src/security/visit.js";
+import { AuthContext } from "../../../../src/security/visit.js";
 import { encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
 import { forwardedKey } from "../../../../src/wire/node-connection.js";
@@ -103,7 +103,7 @@ function serve(kind: "stream" | "batch", limits = options) {
     signal: stop.signal,
     ...marks,
     scope: everyLog,
-    visit: new Visit({}, "grpc", () => ""),
+    visit: new AuthContext({}, "grpc", () => ""),
   };
   const call = new Call<ProduceResponse | BatchResponse>();
   const served =
@@ -440,13 +440,13 @@ test("after a failed append, a ProduceStream answers nothing and appends no new 
 
 test("a ProduceStream fills an append up to its limits of bytes and of records, and no further", async () => {
   const { call, send, log, ended } = serve("stream", resolveRpcOptions(nodeLimits));
-  const half = Buffer.alloc(togetherMax.bytes / 2 - recordsOf("").length);
+  const half = Buffer.alloc(perMessageMax.bytes / 2 - recordsOf("").length);
   for (let count = 0; count < 5; count += 1) call.emit("data", keyless(half));
   await turns();
-  send({}, togetherMax.count + 1);
+  send({}, perMessageMax.count + 1);
   call.emit("end");
   await ended;
-  expect(log.batches.map(({ count }) => count)).toEqual([2, 2, 1, togetherMax.count, 1]);
+  expect(log.batches.map(({ count }) => count)).toEqual([2, 2, 1, perMessageMax.count, 1]);
 });
 
 test("a client that never sends batches together gets each answer in a message of its own", async () => {

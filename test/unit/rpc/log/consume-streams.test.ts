@@ -10,11 +10,11 @@ import { Consistency } from "../../../../src/gen/log/v1/log.js";
 import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
-import { Visit } from "../../../../src/security/visit.js";
+import { AuthContext } from "../../../../src/security/visit.js";
 import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
 import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
-import { HandClock, turns } from "../../client/hand-clock.js";
+import { ManualClock, turns } from "../../client/hand-clock.js";
 import { recordsOf, startLoopback, until } from "../loopback.js";
 
 /** A call of a reader. Its connection takes messages only when the test says so. */
@@ -40,7 +40,7 @@ describe.each([
   async function world() {
     const log = new MemoryLog();
     for (let count = 0; count < 20; count += 1) await log.produce({ records });
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const readerBytesMax = 3 * records.length;
     const shared = {
       lane: new WorkBudget(clock).lane("reads"),
@@ -57,7 +57,7 @@ describe.each([
       controller: new AbortController(),
       cut: () => undefined,
       scope: everyLog,
-      visit: new Visit({}, "grpc", () => ""),
+      visit: new AuthContext({}, "grpc", () => ""),
     };
     const call = new Call();
     const failures: unknown[] = [];

@@ -10,7 +10,7 @@ import type { PeerCallOptions } from "../../../../src/rpc/peer/peer-calls.js";
 import { Access } from "../../../../src/security/access.js";
 import type { CursorsService } from "../../../../src/service/api.js";
 import { accessContent } from "../../../support/security/tokens.js";
-import { HandClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/hand-clock.js";
 import {
   ask,
   detailsOf,
@@ -346,7 +346,7 @@ describe("the connection to the leader", () => {
 
   /** Connections that are closed after a while, by a clock that the test moves. */
   function patientCalls(addressesMax: number) {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     // The deadlines of calls over the network are real times.
     clock.wallNow = () => systemClock.wallNow();
     const calls = new GrpcPeerCalls({ clock, options: { idleMsMax: idleMs, addressesMax } });

@@ -22,7 +22,7 @@ import type {
 } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
-import { Visit } from "../../../../src/security/visit.js";
+import { AuthContext } from "../../../../src/security/visit.js";
 import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
 import { Tails } from "../../../../src/service/records/tails.js";
@@ -49,7 +49,7 @@ const marks = {
   controller: new AbortController(),
   cut: () => undefined,
   scope: everyLog,
-  visit: new Visit({}, "grpc", () => ""),
+  visit: new AuthContext({}, "grpc", () => ""),
 };
 
 async function produce(

@@ -22,7 +22,7 @@ import type {
 } from "../../../../src/service/api.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import { refusedWith } from "../../../support/refused.js";
-import { HandClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/hand-clock.js";
 import { ask, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
 
 const relayed = { isForwarded: true };
@@ -31,7 +31,7 @@ const one = { id: "one", name: "one", rpcAddr: "127.0.0.1:8401", httpAddr: "127.
 const two = { id: "two", name: "two", rpcAddr: "127.0.0.1:8402", httpAddr: "" };
 
 function peerCalls(options: Partial<PeerCallOptions> = {}) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   // The deadlines of calls over the network are real times.
   clock.wallNow = () => systemClock.wallNow();
   const deadlines = { callMsMax: 60_000, formMsMax: 60_000, changeMsMax: 60_000 };

@@ -5,15 +5,15 @@ import { status } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
 import type { Message } from "../../../../src/raft/message.js";
-import type { Introduction } from "../../../../src/replica/transport.js";
+import type { NodeInfo } from "../../../../src/replica/transport.js";
 import { handshakeMetadata } from "../../../../src/rpc/peer/peer-handshake.js";
-import type { Lane } from "../../../../src/rpc/peer/peer-handshake.js";
+import type { PeerStreamKind } from "../../../../src/rpc/peer/peer-handshake.js";
 import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
 import { encodeMessage } from "../../../../src/rpc/peer/raft-codec.js";
-import { HandClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/hand-clock.js";
 import { testClusterId } from "./peer-net.js";
 
-function memberOf(digit: number): Introduction {
+function memberOf(digit: number): NodeInfo {
   const id = `00000000-0000-4000-8000-00000000000${digit}`;
   return { id, name: `n${digit}`, rpcAddr: `127.0.0.1:840${digit}`, httpAddr: "", tags: {} };
 }
@@ -51,7 +51,7 @@ class Call extends EventEmitter {
 }
 
 function world(inboundCountMax = 8) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const transport = new PeerTransport({
     self: () => self,
     clusterId: () => testClusterId,
@@ -63,7 +63,7 @@ function world(inboundCountMax = 8) {
   onTestFinished(async () => transport.close());
   const terms: number[] = [];
   transport.onMessage(({ term }: Message) => terms.push(term));
-  const open = (from = peer, lane: Lane = "control"): Call => {
+  const open = (from = peer, lane: PeerStreamKind = "control"): Call => {
     const metadata = handshakeMetadata({ clusterId: testClusterId, from, to: self.id, lane });
     const call = Object.assign(new Call(), { metadata });
     transport.accept(call as never);
@@ -130,7 +130,7 @@ test("a transport has two lanes for each peer, none for itself, and none for for
 
 test("a handshake reports the caller's disk format", () => {
   const { transport, open } = world();
-  const heard: Introduction[] = [];
+  const heard: NodeInfo[] = [];
   transport.onPeerAddress((member) => heard.push(member));
   open({ ...peer, format: 3 });
   expect(heard).toEqual([{ ...peer, format: 3, kafkaAddr: "", leaderZone: "", options: {} }]);
@@ -138,7 +138,7 @@ test("a handshake reports the caller's disk format", () => {
 
 test("a handshake reports the caller's Kafka address", () => {
   const { transport, open } = world();
-  const heard: Introduction[] = [];
+  const heard: NodeInfo[] = [];
   transport.onPeerAddress((member) => heard.push(member));
   open({ ...peer, kafkaAddr: "broker.test:9092" });
   expect(heard.map(({ kafkaAddr }) => kafkaAddr)).toEqual(["broker.test:9092"]);

@@ -5,10 +5,10 @@ import { Metadata } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
 import type { Message } from "../../../../src/raft/message.js";
-import { PeerLane } from "../../../../src/rpc/peer/peer-lane.js";
-import type { LanePort } from "../../../../src/rpc/peer/peer-lane.js";
-import type { HeldChannel } from "../../../../src/wire/held-channel.js";
-import { HandClock, turns } from "../../client/hand-clock.js";
+import { PeerStream } from "../../../../src/rpc/peer/peer-lane.js";
+import type { PeerStreamPort } from "../../../../src/rpc/peer/peer-lane.js";
+import type { ManagedChannel } from "../../../../src/wire/held-channel.js";
+import { ManualClock, turns } from "../../client/hand-clock.js";
 
 /** A stream to the peer. It holds messages until the test takes them. */
 class Link extends EventEmitter {
@@ -34,13 +34,13 @@ class Link extends EventEmitter {
 const message: Message = { type: "timeoutNow", from: "a", to: "b", term: 1 };
 
 class Dialled {
-  readonly clock = new HandClock();
+  readonly clock = new ManualClock();
   readonly links: Link[] = [];
   broken = 0;
-  readonly lane: PeerLane;
+  readonly lane: PeerStream;
 
-  constructor(host = "10.0.0.1", changed: Partial<LanePort> = {}) {
-    const port: LanePort = {
+  constructor(host = "10.0.0.1", changed: Partial<PeerStreamPort> = {}) {
+    const port: PeerStreamPort = {
       clock: this.clock,
       random: { next: () => 1, uuid: () => "" },
       logger: { info: () => undefined, warn: () => undefined },
@@ -60,13 +60,13 @@ class Dialled {
       ...changed,
     };
     const peer = { id: "b", name: "b", rpcAddr: `${host}:8400`, httpAddr: "" };
-    this.lane = new PeerLane(port, peer, "control");
+    this.lane = new PeerStream(port, peer, "control");
   }
 
-  #open(): HeldChannel {
+  #open(): ManagedChannel {
     const link = new Link();
     this.links.push(link);
-    const client = { makeBidiStreamRequest: () => link } as unknown as HeldChannel["client"];
+    const client = { makeBidiStreamRequest: () => link } as unknown as ManagedChannel["client"];
     const drop = async (): Promise<void> => {
       link.isDropped = true;
       return Promise.resolve();

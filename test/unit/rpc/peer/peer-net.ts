@@ -10,7 +10,7 @@ import { Server, ServerCredentials } from "@grpc/grpc-js";
 
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
 import type { Tags } from "../../../../src/common/tags.js";
-import type { Introduction } from "../../../../src/replica/transport.js";
+import type { NodeInfo } from "../../../../src/replica/transport.js";
 import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
 import type { PeerTransportOptions } from "../../../../src/rpc/peer/peer-transport.js";
 import { addRaftService } from "../../../../src/rpc/peer/raft-service.js";
@@ -31,7 +31,7 @@ export interface PeerNode extends TransportNode {
   readonly transport: PeerTransport;
   readonly server: Server;
   readonly events: LoggedEvent[];
-  readonly addresses: Introduction[];
+  readonly addresses: NodeInfo[];
 }
 
 export interface PeerNodeOptions {
@@ -57,7 +57,7 @@ class LoopbackNode implements PeerNode {
   readonly unreachable: string[] = [];
   readonly down: string[] = [];
   readonly events: LoggedEvent[] = [];
-  readonly addresses: Introduction[] = [];
+  readonly addresses: NodeInfo[] = [];
   readonly id: string;
   readonly #options: PeerNodeOptions;
   #port: number;
@@ -80,7 +80,7 @@ class LoopbackNode implements PeerNode {
     return this.#transport;
   }
 
-  get member(): Introduction {
+  get member(): NodeInfo {
     const { tags = {} } = this.#options;
     const rpcAddr = `127.0.0.1:${String(this.#port)}`;
     const name = `n${this.id.slice(0, 4)}`;

@@ -4,7 +4,7 @@ import { EventEmitter, getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 
 import type { ProduceBatchCall } from "../../../../src/client/grpc/node-calls.js";
-import { togetherMax } from "../../../../src/common/api/append-terms.js";
+import { perMessageMax } from "../../../../src/common/api/append-terms.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { tracesMax } from "../../../../src/common/traceparent.js";
 import type { Span } from "../../../../src/observability/tracing.js";
@@ -13,7 +13,7 @@ import type { RelayLimits } from "../../../../src/rpc/peer/relay-stream.js";
 import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
 import type { AppendAnswer, AppendRequest } from "../../../../src/service/api.js";
 import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
-import { HandClock, turns } from "../../client/hand-clock.js";
+import { ManualClock, turns } from "../../client/hand-clock.js";
 import { recordsOf } from "../loopback.js";
 
 /** A connection to the leader. It takes `room` messages before its buffer is full. */
@@ -60,7 +60,7 @@ const limits: RelayLimits = {
 };
 
 class Relay {
-  readonly clock = new HandClock();
+  readonly clock = new ManualClock();
   readonly links: Link[] = [];
   readonly stream: RelayStream;
 
@@ -269,12 +269,12 @@ test("records that leave no room for the rest of a message aren't sent", async (
 test("a message is filled up to its limits of bytes and of appends, and no further", async () => {
   const relay = new Relay({ relayCountMax: 10_000, relayBytesMax: 1e7, messageBytesMax: 1e7 });
   const link = await relay.accepted();
-  const half = recordsOf(Buffer.alloc(togetherMax.bytes / 2 - recordsOf("").length));
+  const half = recordsOf(Buffer.alloc(perMessageMax.bytes / 2 - recordsOf("").length));
   const appends = Array.from({ length: 7 }, async () => relay.produce({ records: half }));
   await turns();
-  appends.push(...Array.from({ length: togetherMax.count + 1 }, async () => relay.produce()));
+  appends.push(...Array.from({ length: perMessageMax.count + 1 }, async () => relay.produce()));
   await turns();
-  expect(link.written.map(({ count }) => count)).toEqual([2, 2, 2, 1, togetherMax.count, 1]);
+  expect(link.written.map(({ count }) => count)).toEqual([2, 2, 2, 1, perMessageMax.count, 1]);
   await relay.stream.close();
   await Promise.all(appends);
 });

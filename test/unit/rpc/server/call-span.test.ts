@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { openTracer } from "../../../../src/agent/tracer.js";
 import { systemClock } from "../../../../src/common/system.js";
 import type { ConsumeResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
-import { isPatient } from "../../../../src/service/api.js";
+import { waitsForReplication } from "../../../../src/service/api.js";
 import type { MemoryLog } from "../../../support/memory-log.js";
 import { TraceCollector } from "../../observability/trace-collector.js";
 import type { CollectedSpan } from "../../observability/trace-collector.js";
@@ -86,7 +86,7 @@ function holdPatient(log: MemoryLog): () => void {
     release = resolve;
   });
   vi.spyOn(log, "produce").mockImplementation(async (request, options) => {
-    if (isPatient(request.writeConcern)) await released;
+    if (waitsForReplication(request.writeConcern)) await released;
     return produce(request, options);
   });
   return release;

@@ -13,7 +13,7 @@ import { ProglogError } from "../../../../src/common/errors.js";
 import type { ConsumeResponse } from "../../../../src/gen/log/v1/log.js";
 import { resolveRpcOptions } from "../../../../src/rpc/options.js";
 import type { CursorsService } from "../../../../src/service/api.js";
-import { HandClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/hand-clock.js";
 import {
   ask,
   Collected,
@@ -234,7 +234,7 @@ test.each([
   [100, 100],
   [9000, 5000],
 ])("close within %i ms cuts off calls after %i ms", async (withinMs, cutMs) => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const node = await startLoopback({ clock, options: { closeTimeoutMs: 5000 } });
   node.log.hold();
   const produced = Promise.allSettled([

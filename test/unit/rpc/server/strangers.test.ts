@@ -19,7 +19,7 @@ import { CallGate } from "../../../../src/rpc/server/call-gate.js";
 import { Access } from "../../../../src/security/access.js";
 import { credentialsWith } from "../../../../src/wire/credentials.js";
 import { accessContent, tokenOf } from "../../../support/security/tokens.js";
-import { HandClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/hand-clock.js";
 import {
   ask,
   Collected,
@@ -102,7 +102,7 @@ test("callers that watch the health leave enough streams for the log", async () 
 });
 
 test("callers that watched the health and have gone leave nothing behind", async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const { server, address } = await startLoopback({ access, clock, options: { streamsMax: 8 } });
   const client = strangerAt(address);
   for (let round = 0; round < 5; round += 1) {

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
-import { Turns } from "../../../../src/service/bucket/turns.js";
+import { RoundRobin } from "../../../../src/service/bucket/turns.js";
 import { Eraser } from "../../../../src/service/cleaning/eraser.js";
 import { BucketError, KeptObjects } from "../../../../src/storage/bucket/bucket.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
@@ -14,7 +14,7 @@ const noBackup = { nodes: 1, options: { backupKeepMs: 0 }, bucketLimits: { retir
 const erasable = { keys: true, tombstoneMs: 0 };
 
 test("a round ends after three failures, and the next one starts with the other items", async () => {
-  const [turns, tried] = [new Turns<number>((item) => item), [] as number[]];
+  const [turns, tried] = [new RoundRobin<number>((item) => item), [] as number[]];
   const work = async (item: number): Promise<void> => {
     tried.push(item);
     if (item < 5) throw new Error("it always fails");

@@ -1,7 +1,7 @@
 /** How far back the backup goes while a voter doesn't tell its `--backup-keep-ms`. */
 import { expect, test } from "vitest";
 
-import { Keeping } from "../../../../src/service/bucket/keeping.js";
+import { BackupRetention } from "../../../../src/service/bucket/keeping.js";
 import type { TermParts } from "../../../../src/service/bucket/term.js";
 import type { BucketNotes } from "../../../../src/storage/checkpoint/checkpoint.js";
 
@@ -20,7 +20,7 @@ test.each([
     replica: { nowMs: () => nowMs },
     limits: { loweringMs: dayMs },
   };
-  const keeping = new Keeping(parts as unknown as TermParts);
+  const keeping = new BackupRetention(parts as unknown as TermParts);
   const voters = days.map((count, at) => ({
     name: `n${at}`,
     keepMs: count === undefined ? count : count * dayMs,

@@ -5,7 +5,7 @@ import {
   afterFailure,
   crash,
   expiry,
-  mayGive,
+  mayLease,
   risksOf,
 } from "../../../../src/service/queues/attempts.js";
 import type { Lease } from "../../../../src/service/queues/leases.js";
@@ -38,7 +38,7 @@ test.each([
   ["a worker that reports no leases gets any job", 2, 2, expiry.error, plain, "dead"],
 ])("a job that is taken ahead: %s", (_, attempt, attemptsMax, error, call, expected) => {
   const risks = risksOf(call, 0);
-  const answer = mayGive({ attempt, attemptsMax, error }, risks);
+  const answer = mayLease({ attempt, attemptsMax, error }, risks);
   const lease = { offset: 0, hash: 0, attempt, ...risks };
   const { state } = afterFailure(lease, expiry, { ...usual, rules: { attempts: attemptsMax } });
   expect(answer === "yes" ? state : answer).toBe(expected);

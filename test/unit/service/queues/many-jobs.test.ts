@@ -5,7 +5,7 @@ import { runInNewContext } from "node:vm";
 import { expect, test, vi } from "vitest";
 
 import { JobPages } from "../../../../src/machine/queues/job-pages.js";
-import { Lines } from "../../../../src/service/queues/lines.js";
+import { ReadyJobs } from "../../../../src/service/queues/lines.js";
 import { delayed, hourMs, named, start } from "./world.js";
 
 async function startWithKeys() {
@@ -70,7 +70,7 @@ test("the table and the lines keep a retry and its short error in 250 bytes", ()
     return heapUsed + arrayBuffers;
   };
   const yes = (): boolean => true;
-  const lines = new Lines({
+  const lines = new ReadyJobs({
     isOrdered: true,
     room: { jobs: 0 },
     isWaiting: yes,

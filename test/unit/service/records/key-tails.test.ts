@@ -10,7 +10,7 @@ import type { Delivery } from "../../../../src/service/records/tails.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import { HolesInLog } from "../../../support/holes-in-log.js";
 import { MemoryLog } from "../../../support/memory-log.js";
-import { HandClock, turns } from "../../client/hand-clock.js";
+import { ManualClock, turns } from "../../client/hand-clock.js";
 
 class Reader {
   readonly offsets: number[] = [];
@@ -41,7 +41,7 @@ const upTo = (end: number): number[] => Array.from({ length: end }, (_, at) => a
 
 /** Starts followers of the key k, and appends the record after which they share the tail. */
 async function world(count: number, log = new MemoryLog()) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   log.progressClock = clock;
   const tails = new Tails(clock, { take: async () => Promise.resolve() });
   const follow = (match: KeyMatch = { key: "k" }, purgeCount?: number): Reader => {

@@ -2,14 +2,14 @@
 import { expect, test } from "vitest";
 
 import { Semaphore } from "../../../../src/common/semaphore.js";
-import { ColdPlaces } from "../../../../src/service/records/read-places.js";
+import { ColdReadPermits } from "../../../../src/service/records/read-places.js";
 import { manualClock, settled } from "../../storage/simulated.js";
 
 const { signal } = new AbortController();
 
 function start() {
   const [clock, limits] = [manualClock(), { placesMax: 2, waitingMax: 200 }];
-  const [local, cold] = [new Semaphore(limits), new ColdPlaces(clock, limits)];
+  const [local, cold] = [new Semaphore(limits), new ColdReadPermits(clock, limits)];
   const hanging = { count: 0, failures: [] as unknown[] };
   for (let nth = 0; nth < 100; nth += 1) {
     const reading = cold.runFrom(local, signal, async (beforeCold) => {

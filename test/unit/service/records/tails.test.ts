@@ -9,7 +9,7 @@ import type { Delivery } from "../../../../src/service/records/tails.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import { HolesInLog } from "../../../support/holes-in-log.js";
 import { MemoryLog } from "../../../support/memory-log.js";
-import { HandClock, turns } from "../../client/hand-clock.js";
+import { ManualClock, turns } from "../../client/hand-clock.js";
 
 class Reader {
   readonly got: Delivery[] = [];
@@ -46,7 +46,7 @@ const upTo = (end: number): number[] => Array.from({ length: end }, (_, at) => a
 
 /** Starts readers, and appends the record after which they share the tail. */
 async function world(count: number) {
-  const [log, clock] = [new MemoryLog(), new HandClock()];
+  const [log, clock] = [new MemoryLog(), new ManualClock()];
   const tails = new Tails(clock, { take: () => undefined });
   const follow = (terms: Partial<StreamRequest> = {}, id = 0, source = log): Reader => {
     const reader = new Reader();
@@ -98,7 +98,7 @@ test("a round runs each encoder once", async () => {
         return Buffer.from(name);
       },
   );
-  const budget = new WorkBudget(new HandClock()).lane("reads");
+  const budget = new WorkBudget(new ManualClock()).lane("reads");
   const encoded = [one, other, one].flatMap((encode) =>
     encode ? round.encoded(encode, budget) : [],
   );
@@ -190,7 +190,7 @@ test.each([
   ["a hole", [3, "b"]],
   ["the stub at the log's end", [1]],
 ])("readers leave a tail that meets %s, and check their own purgeCount", async (_, parts) => {
-  const [log, tails] = [new MemoryLog(), new Tails(new HandClock(), { take: () => undefined })];
+  const [log, tails] = [new MemoryLog(), new Tails(new ManualClock(), { take: () => undefined })];
   const holes = new HolesInLog(log).add("a");
   const readers = [0, undefined, undefined].map((purgeCount) => {
     const reader = new Reader();

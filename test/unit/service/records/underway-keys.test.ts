@@ -4,7 +4,7 @@ import { expect, test, vi } from "vitest";
 import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
-import { UnderwayKeys } from "../../../../src/service/records/underway-keys.js";
+import { InFlightKeys } from "../../../../src/service/records/underway-keys.js";
 
 function recordsOf(from: number, count: number): Buffer {
   const value = Buffer.alloc(0);
@@ -17,7 +17,7 @@ test.each([
 ])("the keys of %s are read in steps, once a condition needs them", async (_, appends, count) => {
   const lane = new WorkBudget(systemClock).lane("reads");
   const take = vi.spyOn(lane, "take");
-  const keys = new UnderwayKeys(lane);
+  const keys = new InFlightKeys(lane);
   const settles = Array.from({ length: appends }, (__, at) =>
     keys.add(1, recordsOf(at * count, count)),
   );

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { holeOf } from "../../../../src/common/holes.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
-import { KeyNotes, notedKeys } from "../../../../src/storage/bucket/key-notes.js";
+import { readSegmentKeys, SegmentKeysBuilder } from "../../../../src/storage/bucket/key-notes.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
 
@@ -12,7 +12,7 @@ const baseOffset = 2 ** 40;
 
 /** @param parts The keys of a batch, or the size of a hole. */
 function notesOf(...parts: ((string | undefined)[] | number)[]) {
-  const notes = new KeyNotes(narrowKeys);
+  const notes = new SegmentKeysBuilder(narrowKeys);
   const expected = { rows: [] as { key: string; offset: number }[], holes: [] as number[] };
   let offset = baseOffset;
   for (const part of parts) {
@@ -41,7 +41,7 @@ function notesOf(...parts: ((string | undefined)[] | number)[]) {
     const blocks = [];
     const part = async (_: unknown, range: { position: number; bytes: number }) =>
       bytes.subarray(range.position, range.position + range.bytes);
-    for await (const block of notedKeys(part, ref, from)) blocks.push(block);
+    for await (const block of readSegmentKeys(part, ref, from)) blocks.push(block);
     expect(blocks.at(-1)?.to).toBe(offset);
     return {
       rows: blocks.flatMap(({ rows }) => rows),

@@ -11,8 +11,8 @@ import {
   withoutBucket,
 } from "../../../../src/storage/bucket/bucket-state.js";
 import { BucketError, KeptObjects, removeAll } from "../../../../src/storage/bucket/bucket.js";
-import { KeyNotes, notedKeys } from "../../../../src/storage/bucket/key-notes.js";
-import type { ReadNotes } from "../../../../src/storage/bucket/key-notes.js";
+import { readSegmentKeys, SegmentKeysBuilder } from "../../../../src/storage/bucket/key-notes.js";
+import type { ReadKeyBytes } from "../../../../src/storage/bucket/key-notes.js";
 import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
 import { buildSegmentObject, decodeIndex } from "../../../../src/storage/bucket/segment-object.js";
 import { newWriterId, originOf, withMark } from "../../../../src/storage/bucket/writers.js";
@@ -89,7 +89,7 @@ test("an object has the times of its segment, and an index in which any flip is 
 test.each([{ baseOffset: 1 }, { endOffset: 2 }])(
   "the keys of another segment are damage: %j",
   async (other) => {
-    const notes = new KeyNotes(narrowKeys);
+    const notes = new SegmentKeysBuilder(narrowKeys);
     notes.add({
       offset: 0,
       count: 3,
@@ -97,14 +97,14 @@ test.each([{ baseOffset: 1 }, { endOffset: 2 }])(
       records: encodeRecords([..."abc"].map((key) => ({ key, value: Buffer.from(key) }))),
     });
     const bytes = Buffer.concat(notes.finish());
-    const read: ReadNotes = async (_, range) => bytes.subarray(0, range.bytes);
+    const read: ReadKeyBytes = async (_, range) => bytes.subarray(0, range.bytes);
     const segment = {
       ...ref,
       endOffset: 4,
       ...other,
       stored: { keysBytes: bytes.length },
     } as StoredRef;
-    await expect(notedKeys(read, segment, 0).next()).rejects.toThrow(DamageError);
+    await expect(readSegmentKeys(read, segment, 0).next()).rejects.toThrow(DamageError);
   },
 );
 

@@ -14,7 +14,7 @@ import { compareProducers } from "../../../../src/storage/checkpoint/rows.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 
 /** Where checkpoints are stored, and how to remove it afterwards. */
-export interface CheckpointPlace {
+export interface CheckpointLocation {
   open(): Promise<CheckpointStore>;
   dispose(): Promise<void>;
 }
@@ -81,9 +81,12 @@ const checkpointsWithFields = {
 };
 
 /** Declares the contract tests. */
-export function checkpointContract(name: string, makePlace: () => Promise<CheckpointPlace>): void {
+export function checkpointContract(
+  name: string,
+  makePlace: () => Promise<CheckpointLocation>,
+): void {
   describe(`${name} as a checkpoint store`, () => {
-    let place: CheckpointPlace;
+    let place: CheckpointLocation;
 
     beforeEach(async () => {
       place = await makePlace();

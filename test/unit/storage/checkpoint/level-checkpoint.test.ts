@@ -9,7 +9,7 @@ import type { MockInstance } from "vitest";
 
 import { systemClock } from "../../../../src/common/system.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { LevelCheckpointStore } from "../../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/level-checkpoint.js";
 import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
 import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.js";
 
@@ -35,12 +35,12 @@ interface Batch {
 checkpointContract("a LevelCheckpointStore", async () => {
   const directory = await makeDirectory();
   return {
-    open: () => LevelCheckpointStore.open(directory),
+    open: () => LevelDbCheckpointStore.open(directory),
     dispose: () => rm(directory, { recursive: true }),
   };
 });
 
-describe("a LevelCheckpointStore", () => {
+describe("a LevelDbCheckpointStore", () => {
   let directory: string;
 
   beforeEach(async () => {
@@ -52,13 +52,13 @@ describe("a LevelCheckpointStore", () => {
   });
 
   async function saved(...segmentCounts: number[]): Promise<void> {
-    const store = await LevelCheckpointStore.open(directory);
+    const store = await LevelDbCheckpointStore.open(directory);
     for (const count of segmentCounts) await store.save(checkpointWith(count));
     await store.close();
   }
 
   async function load(from = directory): Promise<unknown> {
-    const store = await LevelCheckpointStore.open(from);
+    const store = await LevelDbCheckpointStore.open(from);
     try {
       return await store.load();
     } finally {
@@ -67,7 +67,7 @@ describe("a LevelCheckpointStore", () => {
   }
 
   test("keeps its checkpoint when its process is killed", async () => {
-    const store = await LevelCheckpointStore.open(directory);
+    const store = await LevelDbCheckpointStore.open(directory);
     await store.save(checkpointWith(5));
     const copy = `${directory}-copy`;
     await cp(directory, copy, { recursive: true });
@@ -117,7 +117,7 @@ describe("a LevelCheckpointStore", () => {
       state,
     }));
     const ends = { nextLog: 5_000, position: 0, defaultRetention: {}, nextCursor: 0 };
-    const store = await LevelCheckpointStore.open(directory, systemClock);
+    const store = await LevelDbCheckpointStore.open(directory, systemClock);
     setImmediate(count);
     await store.save({ ...checkpointWith(1), named: { ...ends, logs } });
     isSaving = false;
@@ -181,7 +181,7 @@ describe("a LevelCheckpointStore", () => {
   }
 
   async function save(checkpoint: Checkpoint): Promise<void> {
-    const store = await LevelCheckpointStore.open(directory);
+    const store = await LevelDbCheckpointStore.open(directory);
     await store.save(checkpoint);
     await store.close();
   }
@@ -248,7 +248,7 @@ describe("a LevelCheckpointStore", () => {
   test("writes one synced batch for each checkpoint, with only the rows that changed", async () => {
     const write = await watchWrites();
     const checkpoint = withAllRows([1, 2, 3]);
-    const store = await LevelCheckpointStore.open(directory);
+    const store = await LevelDbCheckpointStore.open(directory);
     await store.save(checkpoint);
     await store.save({ ...checkpoint, appliedIndex: 99 });
     await store.close();
@@ -261,7 +261,7 @@ describe("a LevelCheckpointStore", () => {
     async (isWritten) => {
       const write = await watchWrites();
       const [first, failed] = [withAllRows([1, 2]), withAllRows([2, 3, 4])];
-      const store = await LevelCheckpointStore.open(directory);
+      const store = await LevelDbCheckpointStore.open(directory);
       await store.save(first);
       write.mockImplementationOnce(async function (this: Batch, options) {
         if (isWritten) await this.write(options);
@@ -277,7 +277,7 @@ describe("a LevelCheckpointStore", () => {
 
   test("doesn't open its database again once it is closed", async () => {
     const write = await watchWrites();
-    const store = await LevelCheckpointStore.open(directory);
+    const store = await LevelDbCheckpointStore.open(directory);
     write.mockRejectedValueOnce(new Error("IO error"));
     await expect(store.save(checkpointWith(1))).rejects.toMatchObject({ fault: "io" });
     await store.close();

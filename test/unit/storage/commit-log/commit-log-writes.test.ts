@@ -5,7 +5,7 @@ import { CommitLog, emptyCommitLog } from "../../../../src/storage/commit-log/co
 import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { TailCache } from "../../../../src/storage/commit-log/tail-cache.js";
-import { CommitLogShares } from "../../../../src/storage/commit-log/shares.js";
+import { SharedResources } from "../../../../src/storage/commit-log/shares.js";
 import { writeAll } from "../../../../src/storage/disk/disk.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import type { DiskCall, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
@@ -18,14 +18,14 @@ const path = segmentPath({ log: 0, baseOffset: 0 });
 
 interface Opened {
   readonly log: CommitLog;
-  readonly shares: CommitLogShares;
+  readonly shares: SharedResources;
   readonly clock: ManualClock;
   readonly failures: Error[];
 }
 
 async function open(disk: Disk, changes: Partial<CommitLogOptions> = {}): Promise<Opened> {
   const options = { ...smallLog, ...changes };
-  const shares = new CommitLogShares(options);
+  const shares = new SharedResources(options);
   const clock = manualClock();
   const failures: Error[] = [];
   const onFailed = (error: Error): unknown => failures.push(error);

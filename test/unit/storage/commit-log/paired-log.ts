@@ -12,7 +12,7 @@ import { segmentWith } from "../../../../src/storage/commit-log/obsolete-files.j
 import type { SegmentId, SegmentRef } from "../../../../src/storage/commit-log/segment-ref.js";
 import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrites.js";
 import { logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { SurvivorFrames, removedBy } from "../../../../src/storage/commit-log/survivors.js";
+import { CompactedFrames, removedBy } from "../../../../src/storage/commit-log/survivors.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { quickDisk } from "../simulated.js";
 import { checkpointOf, open } from "./commit-logs-bench.js";
@@ -76,7 +76,7 @@ export async function planned(
   runs = [0, 1],
 ): Promise<Rewrite & { readonly file: Buffer }> {
   const input = refAt(node, id.log, id.baseOffset);
-  const frames = new SurvivorFrames(id, removedBy(id.baseOffset, runs));
+  const frames = new CompactedFrames(id, removedBy(id.baseOffset, runs));
   await node.logs.at(id.log).readSegment(input, async (batch) => frames.add(batch));
   frames.finish();
   const result = { generation: id.generation, bytes: frames.bytes, checksum: frames.checksum };

@@ -13,7 +13,7 @@ import { PieceTable, pieceIn } from "../../../../src/storage/commit-log/pieces/p
 import { writePieces } from "../../../../src/storage/commit-log/segment-check.js";
 import { rebuildSegment } from "../../../../src/storage/commit-log/segment-rebuild.js";
 import { incomingName, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { SurvivorFrames, removedBy } from "../../../../src/storage/commit-log/survivors.js";
+import { CompactedFrames, removedBy } from "../../../../src/storage/commit-log/survivors.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.js";
 import { checksumOfRecords } from "../../../../src/storage/record-cuts.js";
@@ -218,7 +218,7 @@ test("a rewrite has its own table, and the old one is deleted", async () => {
   const node = await filled();
   const [log, runs] = [node.logs.at(1), [250, 1]];
   await expectRecord(node, 250);
-  const frames = new SurvivorFrames({ log: 1, baseOffset: 0, generation: 1 }, removedBy(0, runs));
+  const frames = new CompactedFrames({ log: 1, baseOffset: 0, generation: 1 }, removedBy(0, runs));
   for (const batch of await log.read(0, Infinity)) frames.add(batch);
   frames.finish();
   const result = { generation: 1, bytes: frames.bytes, checksum: frames.checksum };

@@ -11,8 +11,8 @@ import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrite
 import { logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import {
   batchesIn,
+  CompactedFrames,
   removedBy,
-  SurvivorFrames,
 } from "../../../../src/storage/commit-log/survivors.js";
 import { isBodyValid, readHeader } from "../../../../src/storage/frame.js";
 import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
@@ -31,7 +31,7 @@ const textsIn = (batches: readonly RecordBatch[]): string[] =>
 
 function framesOf(batches: readonly RecordBatch[], runs: readonly number[]): Buffer[] {
   const baseOffset = batches[0]?.offset ?? 0;
-  const frames = new SurvivorFrames(
+  const frames = new CompactedFrames(
     { log: 3, baseOffset, generation: 9 },
     removedBy(baseOffset, runs),
   );
@@ -123,7 +123,7 @@ describe("frames of survivors", () => {
 async function planOf({ logs }: Node, log: number, generation: number): Promise<Rewrite> {
   const sealed = logs.sealedFrom(log, 0);
   const runs = Array.from({ length: sealed.at(-1)?.endOffset ?? 0 }, () => 1);
-  const frames = new SurvivorFrames({ log, baseOffset: 0, generation }, removedBy(0, runs));
+  const frames = new CompactedFrames({ log, baseOffset: 0, generation }, removedBy(0, runs));
   await logs.write(log);
   for (const ref of sealed)
     await logs.at(log).readSegment(ref, (batch) => {
@@ -208,7 +208,7 @@ describe.each([0, 1])("a rewrite in log %i", (log) => {
   test("leaves earlier segments readable that aren't in their files yet", async () => {
     const [node, leader] = [await open(), await filled()];
     leader.logs.seal(log);
-    const frames = new SurvivorFrames({ log, baseOffset: 3, generation: 7 }, () => true);
+    const frames = new CompactedFrames({ log, baseOffset: 3, generation: 7 }, () => true);
     for (const batch of await leader.logs.at(log).read(3, 1)) frames.add(batch);
     frames.finish();
     if (log !== 0) node.logs.create(log);

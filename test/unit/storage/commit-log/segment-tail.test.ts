@@ -2,7 +2,7 @@
 import { afterEach, expect, test } from "vitest";
 
 import { addTail } from "../../../../src/storage/commit-log/segment-tail.js";
-import { draftOf, segmentPath } from "../../../../src/storage/commit-log/segment.js";
+import { segmentPath, tempNameOf } from "../../../../src/storage/commit-log/segment.js";
 import { replaceFile } from "../../../../src/storage/disk/disk.js";
 import { add, checkpointOf, closeAll, open, restarted, textsOf } from "./commit-logs-bench.js";
 import { afterPowerCut, bytesAt, grow, pack, paired, refAt, stride } from "./paired-log.js";
@@ -34,7 +34,7 @@ test("a tail replaces whatever follows the segment, and is durable", async () =>
 test("a compressed file is expanded first", async () => {
   const { leader, held, tail, whole } = await behind();
   await pack(leader, tail.ref);
-  for (const path of ["tail", draftOf(segmentPath(held))])
+  for (const path of ["tail", tempNameOf(segmentPath(held))])
     await replaceFile(leader.disk, path, whole.subarray(8));
   await addTail(leader.disk, tail, held);
   expect(bytesAt(await afterPowerCut(leader), held)).toEqual(whole);

@@ -10,7 +10,7 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import type { TestContext } from "vitest";
 
 import { syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import { levelError, NodeDisk, unwritten } from "../../../../src/storage/disk/node-disk.js";
+import { levelDbError, NodeDisk, unwritten } from "../../../../src/storage/disk/node-disk.js";
 import { skipWithout } from "../../../support/needs.js";
 import { diskContract, faultOf } from "./disk-contract.js";
 
@@ -229,9 +229,9 @@ test.each([
   ["Input/output error", "io"],
 ])("an error of the database that says %s has the fault %s", (words, fault) => {
   const cause = new Error(`IO error: checkpoint/000005.log: ${words}`);
-  expect(levelError("write", "checkpoint", cause).fault).toBe(fault);
+  expect(levelDbError("write", "checkpoint", cause).fault).toBe(fault);
   const wrapped = new Error("Database failed to open", { cause });
-  expect(levelError("open", "checkpoint", wrapped).fault).toBe(fault);
+  expect(levelDbError("open", "checkpoint", wrapped).fault).toBe(fault);
 });
 
 describe("the rest of a short write", () => {

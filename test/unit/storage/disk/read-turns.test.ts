@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 
-import { ReadTurns, readsInFlightMax } from "../../../../src/storage/disk/read-turns.js";
+import { ReadLimiter, readsInFlightMax } from "../../../../src/storage/disk/read-turns.js";
 
 test.each([
   [[undefined], 2],
@@ -19,7 +19,7 @@ test.each([
 });
 
 test("reads beyond the limit start in order as others end", () => {
-  const turns = new ReadTurns(2);
+  const turns = new ReadLimiter(2);
   const started: number[] = [];
   for (const nth of [0, 1, 2, 3]) turns.take(() => started.push(nth));
   expect(started).toEqual([0, 1]);

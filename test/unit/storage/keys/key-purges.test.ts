@@ -6,7 +6,7 @@ import { holeOf } from "../../../../src/common/holes.js";
 import { randomInteger } from "../../../../src/common/random.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
-import { KeyNotes } from "../../../../src/storage/bucket/key-notes.js";
+import { SegmentKeysBuilder } from "../../../../src/storage/bucket/key-notes.js";
 import type { StoredRef } from "../../../../src/storage/commit-log/eviction/remote-segments.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment-ref.js";
 import { offsetTrimmed } from "../../../../src/storage/commit-log/trimmed.js";
@@ -19,7 +19,7 @@ import { KeyRun } from "../../../../src/storage/keys/key-run.js";
 import { runName } from "../../../../src/storage/keys/key-runs.js";
 import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
 import { holesIn, rewrittenSince } from "../../../../src/storage/keys/live-rows.js";
-import { NotedLog } from "../../../../src/storage/keys/noted-log.js";
+import { EvictedKeys } from "../../../../src/storage/keys/noted-log.js";
 import { gatedDisk } from "../gated-disk.js";
 import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
 import { sharedParts } from "./index-parts.js";
@@ -42,7 +42,7 @@ class Log {
       return { ...refOf(offset), stored: { name: "object", isCompressed: false, ...sizes } };
     },
     readKeys: async (ref: StoredRef, { bytes }: { bytes: number }): Promise<Buffer> => {
-      const notes = new KeyNotes(narrowKeys);
+      const notes = new SegmentKeysBuilder(narrowKeys);
       for (const batch of this.#batches(ref.baseOffset, 4)) notes.add(batch);
       const all = Buffer.concat(notes.finish());
       if (bytes === all.length) this.#interrupt(all);
@@ -337,7 +337,7 @@ test("a purge that meets too many holes claims only the generations that it has 
     { ...refOf(to), generation: 7 },
   ];
   log.read = async () => Array<RecordBatch>(to - 1).fill(holeOf(0, to - 1, 1));
-  const noted = new NotedLog(
+  const noted = new EvictedKeys(
     { log, width: narrowKeys, onFault: () => undefined },
     new AbortController().signal,
   );

@@ -2,7 +2,7 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
-import { KeyNotes } from "../../../../src/storage/bucket/key-notes.js";
+import { SegmentKeysBuilder } from "../../../../src/storage/bucket/key-notes.js";
 import type { StoredRef } from "../../../../src/storage/commit-log/eviction/remote-segments.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
 import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.js";
@@ -25,7 +25,7 @@ function batchOf(keys: readonly string[], offset = 0) {
 
 /** A log whose one segment is evicted. */
 function evictedLog(keys: readonly string[], width: KeyWidth) {
-  const notes = new KeyNotes(width);
+  const notes = new SegmentKeysBuilder(width);
   notes.add(batchOf(keys));
   const [all, endOffset] = [Buffer.concat(notes.finish()), keys.length];
   const ref = { baseOffset: 0, endOffset, stored: { name: "object", keysBytes: all.length } };

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
-import { KeyNotes } from "../../../../src/storage/bucket/key-notes.js";
+import { SegmentKeysBuilder } from "../../../../src/storage/bucket/key-notes.js";
 import type { StoredRef } from "../../../../src/storage/commit-log/eviction/remote-segments.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
 import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
@@ -14,7 +14,7 @@ const blockRows = 4096;
 
 test("a full index waits for the disk in the middle of long notes, and loses no key", async () => {
   const keys = Array.from({ length: 2 * blockRows + 1 }, (_, at) => String(at));
-  const notes = new KeyNotes(narrowKeys);
+  const notes = new SegmentKeysBuilder(narrowKeys);
   for (const [offset, key] of keys.entries()) {
     const records = encodeRecords([{ key, value: Buffer.alloc(1) }]);
     notes.add({ offset, count: 1, timestampMs: 1, records });

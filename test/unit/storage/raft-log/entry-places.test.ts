@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { EntryPlaces } from "../../../../src/storage/raft-log/entry-places.js";
+import { EntryLocations } from "../../../../src/storage/raft-log/entry-places.js";
 
 type Step = readonly ["append" | "cut" | "drop", number];
 
@@ -13,7 +13,7 @@ test("has the entries of a plain list after any steps", () => {
   );
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
-      const places = new EntryPlaces();
+      const places = new EntryLocations();
       let wanted = new Map<number, number>();
       let [last, count] = [0, 0];
       for (const [what, size] of steps) {
@@ -49,7 +49,7 @@ test("has the entries of a plain list after any steps", () => {
 });
 
 test("drops exactly the entries up to an index, however many were dropped before", () => {
-  const places = new EntryPlaces();
+  const places = new EntryLocations();
   for (let index = 1; index <= 3000; index += 1) {
     places.set(index, { sequence: 1, position: index, bytes: 8, term: Math.ceil(index / 1000) });
   }

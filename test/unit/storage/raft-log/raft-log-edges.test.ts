@@ -8,9 +8,9 @@ import { replaceFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { controlFrame, frameKinds } from "../../../../src/storage/frame.js";
 import { RaftFilePool } from "../../../../src/storage/raft-log/raft-file-pool.js";
 import {
-  draftName,
   raftFileName,
   readRaftFile,
+  tempFileName,
 } from "../../../../src/storage/raft-log/raft-file.js";
 import {
   findRaftLog,
@@ -233,11 +233,11 @@ test.each(["full", "io"] as const)(
     const { log, failures } = await opened(disk);
     await settled();
     disk.onCall = ({ operation, path }) =>
-      operation === "write" && path.endsWith(draftName) ? fault : "ok";
+      operation === "write" && path.endsWith(tempFileName) ? fault : "ok";
     await append(log, { frames: [large(1), large(2)] });
     await settled();
     expect([log.isFull, failures.length]).toEqual(fault === "full" ? [true, 0] : [false, 1]);
-    if (fault === "full") expect(await disk.list("raft")).not.toContain(draftName);
+    if (fault === "full") expect(await disk.list("raft")).not.toContain(tempFileName);
   },
 );
 

@@ -12,13 +12,13 @@ import {
   controlFrame,
   frameHeaderBytes,
   frameKinds,
-  stampPlace,
+  stampLocation,
 } from "../../../../src/storage/frame.js";
 import {
-  draftName,
   encodeRaftFileHeader,
   raftFileHeaderBytes,
   raftFileName,
+  tempFileName,
 } from "../../../../src/storage/raft-log/raft-file.js";
 import { salvageRaftLog } from "../../../../src/storage/raft-log/raft-log-recovery.js";
 import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
@@ -90,7 +90,7 @@ async function overwrite(
 const salt = 77;
 
 function ours(frame: Buffer): Buffer {
-  stampPlace(frame, salt, raftFileHeaderBytes);
+  stampLocation(frame, salt, raftFileHeaderBytes);
   return frame;
 }
 
@@ -310,7 +310,7 @@ describe("a Raft log whose disk is full or fails", () => {
     await settled();
     // The next file to be recycled is the large one.
     disk.onCall = ({ operation, path }) =>
-      operation === "write" && path.endsWith(draftName) ? "full" : "ok";
+      operation === "write" && path.endsWith(tempFileName) ? "full" : "ok";
     await fill(log, 2, 2);
     expect(log.isFull).toBe(true);
     disk.onCall = undefined;
@@ -381,8 +381,8 @@ describe("the start of a Raft log", () => {
 
   test("discards a draft of any size that a crash has left", async () => {
     const disk = await fiveFiles();
-    await (await disk.create(`raft/${draftName}`)).close();
-    await overwrite(disk, `raft/${draftName}`, 0, Buffer.alloc(3 * fileBytes, 1));
+    await (await disk.create(`raft/${tempFileName}`)).close();
+    await overwrite(disk, `raft/${tempFileName}`, 0, Buffer.alloc(3 * fileBytes, 1));
     const { log, failures } = await openLog(disk);
     await settled();
     expect(failures).toEqual([]);
@@ -408,7 +408,7 @@ describe("the start of a Raft log", () => {
   function newer(byte: 4 | 5, fileId = salt): Buffer {
     const { frame } = entry(2, 1);
     frame[byte] = 99;
-    stampPlace(frame, fileId, raftFileHeaderBytes);
+    stampLocation(frame, fileId, raftFileHeaderBytes);
     return frame;
   }
 

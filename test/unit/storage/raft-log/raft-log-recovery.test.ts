@@ -12,7 +12,7 @@ import {
   frameHeaderBytes,
   frameKinds,
   readHeader,
-  stampPlace,
+  stampLocation,
   stampSlot,
 } from "../../../../src/storage/frame.js";
 import {
@@ -484,7 +484,7 @@ describe("a client's bytes", () => {
 /** A copy of a frame with another file id and a very high barrier. */
 function withPlace(frame: Buffer, fileId: number): Buffer {
   const copy = Buffer.from(frame);
-  stampPlace(copy, fileId, 2 ** 40);
+  stampLocation(copy, fileId, 2 ** 40);
   return copy;
 }
 

@@ -11,7 +11,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../../../src/common/assert.js";
 import { allowFramed, Framed } from "../../../../src/rpc/server/grpc-internals.js";
 import { channelOptions, messageLimits } from "../../../../src/wire/held-channel.js";
-import { carrierOf } from "../../../../src/wire/link/client-internals.js";
+import { transportOf } from "../../../../src/wire/link/client-internals.js";
 import { callDirectly, innermost, serveDirectly } from "../../../../src/wire/link/direct.js";
 
 const path = "/test/Stream";
@@ -54,7 +54,7 @@ async function connect({ options, messageBytesMax, decode = same, early, missing
     server.forceShutdown();
   });
   const call = client.makeBidiStreamRequest(path, same, decode);
-  if (missing) call.on("metadata", () => Reflect.deleteProperty(carrierOf(call), missing));
+  if (missing) call.on("metadata", () => Reflect.deleteProperty(transportOf(call), missing));
   callDirectly(call);
   call.on("data", (wire: Buffer) => answers.push(wire)).on("error", () => undefined);
   const code = new Promise((resolve) => call.on("status", (end) => resolve(end.code)));
@@ -84,13 +84,13 @@ test.each([
   const spies = [
     vi.spyOn(present(call.call, "the call has started"), "sendMessageWithContext"),
     vi.spyOn(decoderOf(innermost(served)), "write"),
-    vi.spyOn(decoderOf(carrierOf(call)), "write"),
+    vi.spyOn(decoderOf(transportOf(call)), "write"),
   ];
   call.write(Buffer.from("ask"));
   served.write(Buffer.from("answer"));
   await vi.waitFor(() => expect([requests, answers].join()).toBe("ask,answer"), patience);
   expect(spies.map(({ mock }) => mock.calls.length)).toEqual(counts);
-  Reflect.set(carrierOf(call), "transport", { getPeerName: () => "" });
+  Reflect.set(transportOf(call), "transport", { getPeerName: () => "" });
 });
 
 test.each([0, 2])(
@@ -119,7 +119,7 @@ test.each([997, 1_000_000])("keeps the order in chunks of %d bytes, with pauses"
   const wire = Buffer.concat(mixed.map(framed));
   for (let at = 0; at < wire.length; at += bytes) {
     const chunk = wire.subarray(at, at + bytes);
-    carrierOf(call).http2Stream?.write(chunk);
+    transportOf(call).http2Stream?.write(chunk);
     await new Promise((resolve) => served.write(new Framed(chunk), resolve));
   }
   await vi.waitFor(() => expect([requests.length, answers.length]).toEqual([300, 300]), patience);
@@ -160,7 +160,7 @@ test("a malformed answer ends the call, and later ones are dropped", async () =>
 test("a write that fails ends the call", async () => {
   const { call, code } = await connect();
   const write = (_wire: Buffer, done: (error: Error) => void) => done(new Error("EPIPE"));
-  Object.assign(present(carrierOf(call).http2Stream, "the stream is open"), { write });
+  Object.assign(present(transportOf(call).http2Stream, "the stream is open"), { write });
   call.write(Buffer.from("ask"));
   expect(await code).toBe(status.UNAVAILABLE);
 });

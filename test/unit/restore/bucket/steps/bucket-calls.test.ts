@@ -1,7 +1,7 @@
 /** When a command takes failed reads for damage, and how much work it starts at once. */
 import { expect, test, vi } from "vitest";
 
-import { workAhead } from "../../../../../src/restore/bucket/work-ahead.js";
+import { prefetch } from "../../../../../src/restore/bucket/work-ahead.js";
 import {
   BucketError,
   BusyStore,
@@ -62,6 +62,6 @@ test.each([
   const items = indexesOf(0, 39).map((at) => ({ at, bytes: size * 2 ** 20 }));
   const work = vi.fn(async ({ at }: (typeof items)[number]) => at);
   const seen: number[][] = [];
-  for await (const at of workAhead(items, work)) seen.push([at, work.mock.calls.length]);
+  for await (const at of prefetch(items, work)) seen.push([at, work.mock.calls.length]);
   expect(seen).toEqual(items.map(({ at }) => [at, Math.min(40, at + count)]));
 });

@@ -2,10 +2,10 @@
 import { describe, expect, test, vi } from "vitest";
 
 import { FailedReads } from "../../../../../src/service/bucket/failed-reads.js";
-import { Healing } from "../../../../../src/service/bucket/healing.js";
+import { ObjectRepair } from "../../../../../src/service/bucket/healing.js";
 import { ReadBack } from "../../../../../src/service/bucket/read-back.js";
-import { Strangers } from "../../../../../src/service/bucket/strangers.js";
-import { survey } from "../../../../../src/service/bucket/survey.js";
+import { ForeignObjects } from "../../../../../src/service/bucket/strangers.js";
+import { scanBucket } from "../../../../../src/service/bucket/survey.js";
 import { readRange, verify } from "../../../../../src/service/bucket/verifying.js";
 import { baseName } from "../../../../../src/storage/bucket/objects.js";
 import type { BucketNotes } from "../../../../../src/storage/checkpoint/checkpoint.js";
@@ -27,7 +27,7 @@ const retired = [{ name, index: 70, atMs: 0 }];
 
 async function start(given: Given = {}) {
   const term = await startTerm(given);
-  const healing = new Healing(term.parts);
+  const healing = new ObjectRepair(term.parts);
   const found = () => ({ ...term.notes.now, writers: undefined });
   return { ...term, healing, found, readBack: new ReadBack({ ...term.parts, healing }) };
 }
@@ -113,7 +113,7 @@ test.each<[string, string, Given, BucketNotes]>([
   });
   parts.journal.index = 80;
   store.lose(`c/${object}`);
-  await healing.afterSurvey(await survey(parts));
+  await healing.afterSurvey(await scanBucket(parts));
   expect(found()).toEqual({ missing: [], ...noted });
 });
 
@@ -126,7 +126,7 @@ test("an object that was put back or has left its log no longer counts as lost",
   });
   expect(healing.lost).toEqual(damaged.slice(1));
   store.flip(`c/${nameAt(2)}`);
-  await healing.afterSurvey(await survey(parts));
+  await healing.afterSurvey(await scanBucket(parts));
   await healing.round();
   expect(found()).toMatchObject({ damaged: [nameAt(2)], gapIndex: 70 });
 });
@@ -155,8 +155,8 @@ test("a failed read makes a suspect only if the same range fails again", async (
 test("foreign objects are remembered, with the furthest entry that they reach", async () => {
   const objects = [entriesName(21, 45, 2), entriesName(22, 30, 2)];
   const { parts, notes } = await start({ objects });
-  const strangers = new Strangers(parts);
-  await strangers.note(await survey(parts));
+  const strangers = new ForeignObjects(parts);
+  await strangers.note(await scanBucket(parts));
   expect(notes.now.strangers).toEqual({ count: 2, names: objects, isForeign: true });
   expect([strangers.foreignIndex, notes.originOf(objects[0] ?? "")]).toEqual([45, "foreign"]);
 });
@@ -227,7 +227,7 @@ describe("a read-back", () => {
     [70, 60],
   ])("after one up to entry %i starts at %i", async (index, fromIndex) => {
     const { readBack, parts, notes } = await start({ notes: { read: { beganMs: 0, index } } });
-    for (let count = 0; count < 2; count += 1) await readBack.afterSurvey(await survey(parts));
+    for (let count = 0; count < 2; count += 1) await readBack.afterSurvey(await scanBucket(parts));
     expect(notes.now.reading).toEqual({ beganMs: nowMs, index: 100, fromIndex, after: "" });
   });
 });

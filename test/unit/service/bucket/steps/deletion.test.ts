@@ -3,11 +3,11 @@ import { describe, expect, test, vi } from "vitest";
 
 import { oldestNeeded } from "../../../../../src/service/bucket/bases.js";
 import { Deletion } from "../../../../../src/service/bucket/deletion.js";
-import { Keeping } from "../../../../../src/service/bucket/keeping.js";
+import { BackupRetention } from "../../../../../src/service/bucket/keeping.js";
 import { mayBeInBackup } from "../../../../../src/service/bucket/last-copies.js";
-import { fateOf, withTwins } from "../../../../../src/service/bucket/leftovers.js";
-import { survey } from "../../../../../src/service/bucket/survey.js";
-import type { Survey } from "../../../../../src/service/bucket/survey.js";
+import { orphanStatusOf, withDuplicates } from "../../../../../src/service/bucket/leftovers.js";
+import { scanBucket } from "../../../../../src/service/bucket/survey.js";
+import type { BucketScan } from "../../../../../src/service/bucket/survey.js";
 import { BucketError, KeptObjects } from "../../../../../src/storage/bucket/bucket.js";
 import { baseName, markerName } from "../../../../../src/storage/bucket/objects.js";
 import { Inventory } from "../../../../../src/storage/bucket/restore-plan.js";
@@ -36,7 +36,7 @@ const markerAt = (index: number, term: number, writer = writerIds.second) =>
 async function start(given: Given, startedMs = dueMs) {
   const term = await startTerm(given);
   term.parts.journal.index = 80;
-  const onSurvey = vi.fn(async (_: Survey): Promise<void> => undefined);
+  const onSurvey = vi.fn(async (_: BucketScan): Promise<void> => undefined);
   return { ...term, onSurvey, deletion: new Deletion({ ...term.parts, startedMs, onSurvey }) };
 }
 
@@ -65,7 +65,7 @@ describe("a survey", () => {
   ])("finds that %s is %s", async (name, kind) => {
     const { parts, notes } = await start({ objects: [name, markerAt(70, 2)] });
     notes.startBase({ index: 95, term: 3 });
-    const { needless, foreign } = await survey(parts);
+    const { needless, foreign } = await scanBucket(parts);
     expect({ needless, foreign }).toEqual({
       needless: kind === "needless" ? [name] : [],
       foreign: kind === "foreign" ? [name] : [],
@@ -74,12 +74,12 @@ describe("a survey", () => {
 
   test("puts the end marker of a base before its parts", async () => {
     const objects = (["end", 0] as const).map((part) => baseName({ index: 5, term: 1 }, part));
-    expect((await survey((await start({ objects })).parts)).needless).toEqual(objects);
+    expect((await scanBucket((await start({ objects })).parts)).needless).toEqual(objects);
   });
 
   test("needs the whole journal until there is a base", async () => {
     const { parts } = await start({ state: { bases: [] }, objects: [entriesName(11, 20)] });
-    expect(await survey(parts)).toMatchObject({ needless: [], firstIndex: 11 });
+    expect(await scanBucket(parts)).toMatchObject({ needless: [], firstIndex: 11 });
   });
 
   test.each([
@@ -87,7 +87,7 @@ describe("a survey", () => {
     [80, []],
   ])("counts a hole after entry %i only if it was uploaded", async (last, holes) => {
     const { parts } = await start({ objects: [entriesName(21, last), entriesName(85, 86)] });
-    expect((await survey(parts)).plan.holes).toMatchObject(holes);
+    expect((await scanBucket(parts)).plan.holes).toMatchObject(holes);
   });
 
   test.each(["under way", "recorded late", "failed"])(
@@ -103,7 +103,7 @@ describe("a survey", () => {
         if (how === "recorded late") segments.push(ref);
         return true;
       };
-      expect((await survey(parts)).needless).toEqual(how === "failed" ? [ref.stored.name] : []);
+      expect((await scanBucket(parts)).needless).toEqual(how === "failed" ? [ref.stored.name] : []);
     },
   );
 });
@@ -228,13 +228,13 @@ describe("a leftover", () => {
   ])("with the twins %j and %i segments is %s", async (twins, count, fate) => {
     const { parts } = await start({ segments: [localAt(0)].slice(0, count) });
     const leftover = { name: nameAt(0), bytes: 1, isOwn: true, twins };
-    expect(await fateOf(parts, leftover, { floor: 90, due: new Set() })).toBe(fate);
+    expect(await orphanStatusOf(parts, leftover, { floor: 90, due: new Set() })).toBe(fate);
   });
 
   test("without a mark stays if any byte differs from its twin, or that is missing", async () => {
     const { parts, plant, store } = await start({});
     const leftover = { name: "a", bytes: 21, isOwn: false, twins: ["b"] };
-    const fate = async () => fateOf(parts, leftover, { floor: 90, due: new Set("b") });
+    const fate = async () => orphanStatusOf(parts, leftover, { floor: 90, due: new Set("b") });
     plant("a", Buffer.alloc(17));
     expect(await fate()).toBe("unknown");
     for (let at = 0; at <= 17; at += 1) {
@@ -250,7 +250,9 @@ describe("a leftover", () => {
     inventory.add({ name, bytes: 5 });
     inventory.add({ name: twin, bytes: 6 });
     const known = [twin, nameAt(1), nameAt(0, { generation: 1 })];
-    expect(withTwins([{ name, isOwn }], known, inventory)[0]?.twins).toEqual(isOwn ? [twin] : []);
+    expect(withDuplicates([{ name, isOwn }], known, inventory)[0]?.twins).toEqual(
+      isOwn ? [twin] : [],
+    );
   });
 });
 
@@ -305,7 +307,7 @@ describe("the time to keep", () => {
     async (wishes, earlyMs, hours) => {
       const { parts, clock, notes } = await start({ notes: { keepMs: 9 * hourMs } });
       for (const wish of wishes) {
-        await new Keeping(parts).hear(votersOf(0, wish * hourMs));
+        await new BackupRetention(parts).hear(votersOf(0, wish * hourMs));
         clock.advance(limits.loweringMs - earlyMs);
       }
       expect(notes.now.keepMs).toBe(hours * hourMs);
@@ -316,13 +318,13 @@ describe("the time to keep", () => {
     const { parts, notes } = await start({
       notes: { keepMs: 9, lowering: { keepMs: 0, sinceMs: 0 } },
     });
-    await new Keeping(parts).hear(votersOf(9));
+    await new BackupRetention(parts).hear(votersOf(9));
     expect(notes.now.lowering).toBeNull();
   });
 
   test.each([undefined, 1, 2e9])("isn't applied while a voter has %s", async (other) => {
     const { parts } = await start({});
-    await expect(new Keeping(parts).apply(votersOf(1e9, other))).rejects.toMatchObject({
+    await expect(new BackupRetention(parts).apply(votersOf(1e9, other))).rejects.toMatchObject({
       code: "unsafe-change",
     });
   });
@@ -335,8 +337,8 @@ describe("the time to keep", () => {
     const { parts, notes } = await start({
       state: { bases: times.map((atMs) => ({ ...oldBase, atMs })) },
     });
-    await new Keeping({ ...parts, ownKeepMs: 1000 }).start();
-    await new Keeping(parts).start();
+    await new BackupRetention({ ...parts, ownKeepMs: 1000 }).start();
+    await new BackupRetention(parts).start();
     expect(notes.now.keepMs).toBe(keepMs);
   });
 });

@@ -2,8 +2,8 @@
 import { describe, expect, test, vi } from "vitest";
 
 import type { Replica } from "../../../../../src/replica/replica.js";
-import { BucketAccess } from "../../../../../src/service/bucket/bucket-access.js";
-import { Healing } from "../../../../../src/service/bucket/healing.js";
+import { BucketClient } from "../../../../../src/service/bucket/bucket-access.js";
+import { ObjectRepair } from "../../../../../src/service/bucket/healing.js";
 import { NodeBucket } from "../../../../../src/service/bucket/node-bucket.js";
 import { ReadBack } from "../../../../../src/service/bucket/read-back.js";
 import { readRange } from "../../../../../src/service/bucket/verifying.js";
@@ -72,7 +72,7 @@ describe("a read-back", () => {
       store.lose(`c/${baseName(newBase, "end")}`);
       return undefined;
     };
-    await new ReadBack({ ...parts, healing: new Healing(parts) }).step();
+    await new ReadBack({ ...parts, healing: new ObjectRepair(parts) }).step();
     expect(notes.now.gapIndex).toBe(newBase.index + 1);
   });
 
@@ -81,7 +81,7 @@ describe("a read-back", () => {
     const store = new SimulatedStore({ random: parts.random, pageKeysMax: 500 });
     const names = Array.from({ length: 1001 }, (_, at) => entriesName(21 + at, 21 + at));
     for (const name of names) store.plant(`c/${name}`, Buffer.alloc(0));
-    const access = new BucketAccess({
+    const access = new BucketClient({
       ...parts,
       bucket: store.view({ caller: "leader" }),
       clusterId: () => "c",

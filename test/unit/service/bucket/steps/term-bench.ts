@@ -16,7 +16,7 @@ import { encodeCommand, encodeParts } from "../../../../../src/machine/command.j
 import { silentLogger } from "../../../../../src/observability/logger.js";
 import type { Replica } from "../../../../../src/replica/replica.js";
 import type { BasesParts } from "../../../../../src/service/bucket/bases.js";
-import { BucketAccess } from "../../../../../src/service/bucket/bucket-access.js";
+import { BucketClient } from "../../../../../src/service/bucket/bucket-access.js";
 import { Journal } from "../../../../../src/service/bucket/journal.js";
 import { bucketLimits } from "../../../../../src/service/bucket/limits.js";
 import { Notes } from "../../../../../src/service/bucket/notes.js";
@@ -228,7 +228,7 @@ export async function startTerm(given: Given = {}) {
   const parts = {
     ...shared,
     notes,
-    access: new BucketAccess({ ...shared, bucket, clusterId: () => "c" }),
+    access: new BucketClient({ ...shared, bucket, clusterId: () => "c" }),
     signal: ending.signal,
     leading: ending.signal,
     stalls: new Map<string, number>(),

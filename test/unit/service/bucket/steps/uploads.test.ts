@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from "vitest";
 
 import { lacksBase, takeBase } from "../../../../../src/service/bucket/bases.js";
 import { EvictedFiles } from "../../../../../src/service/bucket/evicted-files.js";
-import { Inheritance } from "../../../../../src/service/bucket/inheritance.js";
+import { InheritedObjects } from "../../../../../src/service/bucket/inheritance.js";
 import { Markers } from "../../../../../src/service/bucket/markers.js";
 import { change } from "../../../../../src/service/bucket/term.js";
 import { baseName, journalRangeOf } from "../../../../../src/storage/bucket/objects.js";
@@ -313,7 +313,7 @@ test("a recovered cluster keeps its sources until it has copied the last object"
     store.plant(key.replace("c", "a"), store.read(key));
     store.lose(key);
   }
-  const inheritance = new Inheritance(parts);
+  const inheritance = new InheritedObjects(parts);
   await inheritance.checkAddress();
   store.faults.set("*", "full");
   await expect(inheritance.round()).rejects.toThrow("full");

@@ -6,13 +6,13 @@ import type { KeyCondition } from "../../../../../src/common/api/keys.js";
 import { ProglogError } from "../../../../../src/common/errors.js";
 import { erasureTombstone, holeOf, withoutErasures } from "../../../../../src/common/holes.js";
 import { encodeRecords } from "../../../../../src/common/record.js";
-import type { Settlement } from "../../../../../src/machine/producers.js";
+import type { SequenceOutcome } from "../../../../../src/machine/producers.js";
 import type { AppendRequest } from "../../../../../src/service/api.js";
 import { AtomicAppends } from "../../../../../src/service/records/atomic-appends.js";
 import { namedProducer, producerFrom } from "../../../../../src/service/records/producer.js";
 import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
 import { SeriesAppends } from "../../../../../src/service/records/series-appends.js";
-import { UnderwayKeys } from "../../../../../src/service/records/underway-keys.js";
+import { InFlightKeys } from "../../../../../src/service/records/underway-keys.js";
 import { refusedWith } from "../../../../support/refused.js";
 import { watch } from "../../../client/fetch/http-desk.js";
 import { turns } from "../../../client/hand-clock.js";
@@ -301,7 +301,7 @@ test.each([
   expect(stored.read.mock.calls.map(([offset]) => offset)).toEqual([3, 4, 5, 6, 7, 8, 9]);
 });
 
-test.each<[Settlement, boolean, typeof place | ProglogError, object]>([
+test.each<[SequenceOutcome, boolean, typeof place | ProglogError, object]>([
   ["open", false, { ...place, count: 0 }, { value: { type: "never" } }],
   ["open", false, place, { value: { type: "applied", ...place } }],
   ["open", false, full, { error: { code: "overloaded" } }],
@@ -355,7 +355,7 @@ test.each<[string, string[], (scene: Scene) => unknown]>([
 });
 
 test("a large append blocks its key behind other large ones", async () => {
-  const keys = new UnderwayKeys(scriptedLeader().replica.budget.lane("conditions"));
+  const keys = new InFlightKeys(scriptedLeader().replica.budget.lane("conditions"));
   const add = (log: number, key: string) =>
     keys.add(log, encodeRecords([{ key, value: Buffer.alloc(20_000) }]));
   add(2, "a");
@@ -372,7 +372,7 @@ test("a large append blocks its key behind other large ones", async () => {
 
 test("a large append that ends while its keys are read doesn't come back", async () => {
   const lane = scriptedLeader().replica.budget.lane("conditions");
-  const keys = new UnderwayKeys(lane);
+  const keys = new InFlightKeys(lane);
   const settle = keys.add(1, recordsOf("k".repeat(5000)));
   vi.spyOn(lane, "take")
     .mockReturnValueOnce(undefined)

@@ -9,7 +9,7 @@ import { SeriesAppends } from "../../../../../src/service/records/series-appends
 import { DamageError } from "../../../../../src/storage/damage.js";
 import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";
 import { refusedWith } from "../../../../support/refused.js";
-import { HandClock, turns } from "../../../client/hand-clock.js";
+import { ManualClock, turns } from "../../../client/hand-clock.js";
 import { place, recordsOf, scriptedLeader } from "./scripted-leader.js";
 
 test.each([
@@ -71,7 +71,7 @@ test.each([
       index as unknown as KeyIndex,
       { key: "k", last: 2 },
       { from: 0, to: 10 },
-      { clock: new HandClock(), timeoutMs: 1000, later },
+      { clock: new ManualClock(), timeoutMs: 1000, later },
     );
     expect(await newest.catch((error: unknown) => error)).toStrictEqual(end);
   },

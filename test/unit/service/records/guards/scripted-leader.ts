@@ -9,12 +9,16 @@ import { encodeRecords } from "../../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../../src/common/record.js";
 import { WorkBudget } from "../../../../../src/common/work-budget.js";
 import type { Append } from "../../../../../src/machine/command.js";
-import type { Repeat, Settlement, Standing } from "../../../../../src/machine/producers.js";
+import type {
+  ProducerState,
+  SequenceFault,
+  SequenceOutcome,
+} from "../../../../../src/machine/producers.js";
 import type { AppendDone, Appended } from "../../../../../src/replica/proposals.js";
 import { KeyGuard } from "../../../../../src/service/records/key-guard.js";
 import type { ReplicatedLogParts } from "../../../../../src/service/records/log-handle.js";
 import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
-import { HandClock, turns } from "../../../client/hand-clock.js";
+import { ManualClock, turns } from "../../../client/hand-clock.js";
 import { memberOf } from "../../cluster-world.js";
 
 export const place = { offset: 3, count: 1, timestampMs: 1 };
@@ -39,7 +43,7 @@ export function indexOf(lastOffsets: Record<string, number>, to = 10) {
 }
 
 export function scriptedLeader() {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const proposals: { append: Append; done: AppendDone }[] = [];
   const index = indexOf({ k: 3 });
   const stored = {
@@ -53,9 +57,9 @@ export function scriptedLeader() {
   };
   const compaction = { purgeCount: 0, purgedOffset: 0 };
   const state = {
-    repeatOf: vi.fn<() => Repeat | undefined>(),
-    settlementOf: vi.fn((): Settlement => "open"),
-    standingOf: vi.fn<(producer: { id: string }) => Standing>(),
+    repeatOf: vi.fn<() => SequenceFault | undefined>(),
+    settlementOf: vi.fn((): SequenceOutcome => "open"),
+    standingOf: vi.fn<(producer: { id: string }) => ProducerState>(),
     logTable: {
       sourceOf: () => undefined,
       nameOf: () => "a",
