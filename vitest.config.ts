@@ -151,7 +151,7 @@ const suites: Readonly<Record<string, Suite>> = {
   package: e2e("e2e/package/*"),
   browser: e2e("e2e/dashboard/*"),
   backups: e2e("e2e/bucket/*", "e2e/backup/*"),
-  members: e2e("e2e/membership/*", "e2e/machines/region"),
+  members: e2e("e2e/membership/*", "e2e/infrastructure/region"),
   documents: e2e("e2e/documents/*"),
   kafka: e2e("e2e/kafka/*"),
   commands: e2e("e2e/commands/*"),

@@ -112,7 +112,7 @@ update([
 // These import parts of src, which may need the files above.
 update(await (await import("./options.js")).optionFiles());
 update(await (await import("./monitoring.js")).monitoringFiles());
-update(await (await import("./kafka-offer.js")).kafkaFiles());
+update(await (await import("./kafka-api-versions.js")).kafkaFiles());
 const { apiDirectory, apiPages } = await import("./api-reference.js");
 const oldPages = existsSync(apiDirectory) ? readdirSync(apiDirectory) : [];
 update(

@@ -93,7 +93,7 @@ export type {
   Queue,
   QueueOptions,
 } from "./client/core/queues/queue.js";
-export type { AddedJob } from "./client/core/queues/adder.js";
+export type { AddedJob } from "./client/core/queues/job-producer.js";
 export type { AddOptions, NewJob } from "./client/core/queues/new-jobs.js";
 export type { QueueWorker, RunningWorker, WorkOptions } from "./client/core/queues/worker.js";
 export type { StandardSchema } from "./client/core/typed/values.js";

@@ -6,9 +6,9 @@ import { connect } from "node:net";
 
 import { encodeRecords } from "../../src/common/record.js";
 import { LogService, QueueName } from "../../src/gen/log/v1/log.js";
-import { workerCountMax } from "../../src/machine/queues/queue-table.js";
+import { workerCountMax } from "../../src/state-machine/queues/queue-table.js";
+import { Overload, recordCount, value } from "../../test/e2e/infrastructure/overload.js";
 import { framed } from "../../test/e2e/kafka/raw-client.js";
-import { Overload, recordCount, value } from "../../test/e2e/machines/overload.js";
 import { until } from "../../test/support/cluster/poll.js";
 import { empty, patienceMs } from "../bench/loads/bulk.js";
 import { longName, repeat } from "./fill.js";

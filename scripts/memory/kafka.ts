@@ -3,7 +3,7 @@ import { Kafka, logLevel } from "kafkajs";
 
 import { Client } from "../../src/client/client.js";
 import * as t from "../../src/kafka/wire/types.js";
-import { appendCountMax } from "../../src/machine/producers.js";
+import { appendCountMax } from "../../src/state-machine/producers.js";
 import { RawClient } from "../../test/e2e/kafka/raw-client.js";
 import { batchOf, recordWith } from "../../test/support/kafka-batches.js";
 import { inParallel, patienceMs, times } from "../bench/loads/bulk.js";

@@ -7,7 +7,7 @@ import { buffer } from "node:stream/consumers";
 import { credentials } from "@grpc/grpc-js";
 
 import { LogClient } from "../../src/gen/log/v1/log.js";
-import { channelOptions } from "../../src/wire/held-channel.js";
+import { channelOptions } from "../../src/wire/managed-channel.js";
 import { TestCluster } from "../../test/support/cluster/harness.js";
 import type { NodeProcess } from "../../test/support/cluster/harness.js";
 import { until } from "../../test/support/cluster/poll.js";

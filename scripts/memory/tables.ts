@@ -1,11 +1,15 @@
 /** Fills the cluster's tables, with the longest names that they allow. */
-import { perMessageMax } from "../../src/common/api/append-terms.js";
+import { perMessageMax } from "../../src/common/api/append-batching.js";
 import { encodeRecords } from "../../src/common/record.js";
-import { appendCountMax, keyCountMax, producerCountMax } from "../../src/machine/producers.js";
-import { queueCountMax } from "../../src/machine/queues/queue-table.js";
-import { scheduleBytesMax, scheduleCountMax } from "../../src/machine/schedule-table.js";
 import { cursorCountMax } from "../../src/service/cursors/cursors.js";
 import { producerNameBytesMax } from "../../src/service/records/producer.js";
+import {
+  appendCountMax,
+  keyCountMax,
+  producerCountMax,
+} from "../../src/state-machine/producers.js";
+import { queueCountMax } from "../../src/state-machine/queues/queue-table.js";
+import { scheduleBytesMax, scheduleCountMax } from "../../src/state-machine/schedule-table.js";
 import { empty, oneRecord, times } from "../bench/loads/bulk.js";
 import { longName, repeat } from "./fill.js";
 import type { Fill } from "./fill.js";

@@ -7,7 +7,6 @@ import { ProglogError } from "../common/errors.js";
 import { silentLogger } from "../observability/logger.js";
 import type { Logger } from "../observability/logger.js";
 import { Audit } from "../security/audit.js";
-import type { AuthServices } from "../security/visit.js";
 import type { AccessFacts } from "../service/explain/access-findings.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { credentialsWith } from "../wire/credentials.js";
@@ -16,6 +15,7 @@ import type { AccessWatch } from "./access-watch.js";
 import { accessOf } from "./options/access-file.js";
 import type { SecurityOptions } from "./options/access-file.js";
 import { UsageError } from "../common/usage-error.js";
+import type { AuthServices } from "../security/auth-context.js";
 import { StartError } from "./start-error.js";
 
 export interface Security {

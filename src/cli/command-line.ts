@@ -15,13 +15,13 @@ import {
 import { optionTable } from "../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../agent/options/options.js";
 import { UsageError } from "../common/usage-error.js";
+import { exitCodes } from "./process-context.js";
+import type { ProcessContext, Run } from "./process-context.js";
 import { certsOptions, certsTable, runCerts } from "./proglog-node/certs/certs.js";
 import { clusterOptions, clusterTable, runCluster } from "./proglog-node/cluster.js";
 import { runConfig } from "./proglog-node/config.js";
 import { addFlags, addNodeFlags, optionsFrom, readFlags } from "./proglog-node/node-flags.js";
 import { addRecoverFlags, recoverOptions, runRecover } from "./proglog-node/recover.js";
-import { exitCodes } from "./surroundings.js";
-import type { ProcessContext, Run } from "./surroundings.js";
 import {
   messageOf,
   refuseHelpValues,

@@ -15,10 +15,10 @@ import { containerMemoryBytes } from "../agent/options/memory.js";
 import { systemClock } from "../common/system.js";
 import { parseJson } from "../common/text/parse-json.js";
 import { runCommandLine } from "./command-line.js";
-import { closeLostTerminals } from "./lost-terminal.js";
+import type { ProcessContext } from "./process-context.js";
 import { standardOutput, stopBlocking } from "./proglog-node/log-output.js";
 import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
-import type { ProcessContext } from "./surroundings.js";
+import { closeLostTerminals } from "./terminal-hangup.js";
 import { writeText } from "./terminal-text.js";
 
 const root = new URL("../../", import.meta.url);

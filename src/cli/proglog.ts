@@ -11,13 +11,13 @@ import { isatty } from "node:tty";
 
 import { systemClock, systemRandom } from "../common/system.js";
 import { parseJson } from "../common/text/parse-json.js";
-import { closeLostTerminals } from "./lost-terminal.js";
 import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
 import { runProglog } from "./proglog/command-line.js";
 import { errorLineOf } from "./proglog/error-line.js";
 import { exitCodes } from "./proglog/exit-codes.js";
-import type { ProglogContext } from "./proglog/surroundings.js";
+import type { ProglogContext } from "./proglog/process-context.js";
 import { standardOutput } from "./standard-output.js";
+import { closeLostTerminals } from "./terminal-hangup.js";
 import { clearLine, writeText } from "./terminal-text.js";
 
 const root = new URL("../../", import.meta.url);

@@ -36,13 +36,13 @@ import type {
   OpenOptions,
   SchemaOptions,
 } from "./core/logs.js";
-import { ProcessKeepAlive } from "./core/open-calls.js";
+import { ProcessKeepAlive } from "./core/process-keep-alive.js";
 import { queuesOf } from "./core/queues/queue.js";
 import type { Deadline } from "./core/retries.js";
+import { backOffBeforeRetry } from "./core/retry-backoff.js";
 import { TokenSource } from "./core/token.js";
 import type { BaseTransactionOptions, Transaction } from "./core/transactions/transaction.js";
 import { Transactions } from "./core/transactions/transactions.js";
-import { backOffBeforeRetry } from "./core/try-pause.js";
 import { Channels } from "./grpc/channel.js";
 import { ClientLog } from "./grpc/client-log.js";
 import type { ClientKinds, ClientLogParts, TypedLog } from "./grpc/client-log.js";

@@ -16,8 +16,8 @@ import type { CursorDescription, LogDescription } from "../common/api/log-descri
 import type { QueueStatus } from "../common/api/queues.js";
 import { warnerOf } from "../common/callbacks.js";
 import type { Clock } from "../common/clock.js";
+import { formatValue } from "../common/format-value.js";
 import type { Random } from "../common/random.js";
-import { formatValue } from "../common/shown-value.js";
 import { traceSourceOf } from "./core/active-trace.js";
 import type { TraceOption } from "./core/active-trace.js";
 import { Workload } from "./core/appends/workload.js";
@@ -140,7 +140,7 @@ export type {
   Queue,
   QueueOptions,
 } from "./core/queues/queue.js";
-export type { AddedJob } from "./core/queues/adder.js";
+export type { AddedJob } from "./core/queues/job-producer.js";
 export type { AddOptions, NewJob } from "./core/queues/new-jobs.js";
 export type { QueueWorker, RunningWorker, WorkOptions } from "./core/queues/worker.js";
 export type { StandardSchema } from "./core/typed/values.js";

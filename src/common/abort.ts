@@ -6,7 +6,7 @@
  * more than ten listeners. So all callers of `onAbort` share one listener.
  */
 import { ProglogError } from "./errors.js";
-import { SmallSet } from "./few.js";
+import { SmallSet } from "./small-map.js";
 
 interface Watch {
   readonly runs: SmallSet<() => void>;

@@ -6,7 +6,7 @@
  * proglog goes on and the process neither ends nor freezes.
  */
 import type { Clock } from "./clock.js";
-import { formatValue } from "./shown-value.js";
+import { formatValue } from "./format-value.js";
 
 /**
  * Calls a function of the program, and doesn't wait for it.

@@ -53,7 +53,7 @@ export interface EventLoop {
 /**
  * Sets the timer for a heartbeat, or for a regular check that finds nothing while the cluster is
  * healthy. While a test's cluster rests, these timers run slower, all by the same factor (see
- * testing/rest.ts). Never use this for a time that a program has chosen, such as a lease.
+ * testing/idle-mode.ts). Never use this for a time that a program has chosen, such as a lease.
  */
 export function setRoutineTimer(clock: Clock, delayMs: number, fire: () => void): Timer {
   return clock.setRoutineTimer?.(delayMs, fire) ?? clock.setTimer(delayMs, fire);

@@ -11,7 +11,13 @@ import { useEffect, useRef } from "preact/hooks";
 import type { ClusterStatus } from "../common/api/cluster-status.js";
 import { topicOf } from "../common/api/log-description.js";
 import type { LogDescription } from "../common/api/log-description.js";
+import { Dialogs } from "./components/actions.js";
+import { Chip, Heading, LiveRegion } from "./components/basics.js";
+import { SignIn } from "./components/sign-in.js";
+import { Floating, Tray } from "./components/stable-layout.js";
 import { address, linkTo } from "./data/address.js";
+import { healthOf } from "./data/cluster-health.js";
+import type { ClusterHealth } from "./data/cluster-health.js";
 import { offsetOf, zonedTime, zoneName } from "./data/format.js";
 import { rated } from "./data/logs.js";
 import type { RatedLogs } from "./data/logs.js";
@@ -20,8 +26,6 @@ import type { Polled } from "./data/poll.js";
 import { visible } from "./data/record-text.js";
 import { access, followWithToken, serverName, signOut } from "./data/requests.js";
 import { useSignal } from "./data/signal.js";
-import { healthOf } from "./data/verdict.js";
-import type { ClusterHealth } from "./data/verdict.js";
 import { AllSchedules } from "./pages/all-schedules.js";
 import { ClusterPage } from "./pages/cluster.js";
 import { GroupPage } from "./pages/group.js";
@@ -32,10 +36,6 @@ import { Overview } from "./pages/overview.js";
 import { QueuePage } from "./pages/queue.js";
 import { QueuesPage } from "./pages/queues.js";
 import { TopicPage } from "./pages/topic.js";
-import { Dialogs } from "./parts/actions.js";
-import { Chip, Heading, LiveRegion } from "./parts/basics.js";
-import { SignIn } from "./parts/sign-in.js";
-import { Floating, Tray } from "./parts/steady.js";
 
 /** The title, the path and the picture of each section. */
 const sections = [

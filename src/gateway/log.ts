@@ -10,7 +10,7 @@
  */
 import { KeysCheck, passBeforeAppend } from "../client/grpc/keys-check.js";
 import type { From } from "../client/core/options/read-options.js";
-import { ConsumerTimeout } from "../client/core/wait-limit.js";
+import { ConsumerTimeout } from "../client/core/wait-timeout.js";
 import { LogReads } from "../client/grpc/consume/log-reads.js";
 import { RangeReader } from "../client/grpc/consume/range-reader.js";
 import { channelsOfLog } from "../client/grpc/log-channels.js";
@@ -23,7 +23,6 @@ import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import type { Lane } from "../common/work-budget.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
-import type { ProducerSequence } from "../machine/producers.js";
 import { isCommitted } from "../service/api.js";
 import type {
   AppendAnswer,
@@ -43,6 +42,7 @@ import type { PeerCalls } from "../service/peer-calls.js";
 import { PageFill } from "../service/records/page-fill.js";
 import { checkConcern } from "../service/records/write-concern.js";
 import { waitFor, waitForCall } from "../service/waiting.js";
+import type { ProducerSequence } from "../state-machine/producers.js";
 import { watchForCold } from "./cold-reads.js";
 import type { KnownBounds } from "./known-bounds.js";
 import type { GatewayMembers } from "./members.js";

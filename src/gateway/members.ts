@@ -24,7 +24,7 @@ import type { Logger } from "../observability/logger.js";
 import type { ClusterStatus } from "../service/api.js";
 import { missingText } from "../service/leader.js";
 import { isRefusal, withoutRefusal } from "../wire/call-errors.js";
-import { FallbackAddresses } from "./detours.js";
+import { FallbackAddresses } from "./fallback-addresses.js";
 import { KnownBounds } from "./known-bounds.js";
 
 export interface GatewayMembersOptions {
@@ -54,7 +54,10 @@ export interface GatewayMembersParts {
   readonly onReplaced?: (standing: KnownCluster) => void;
   /** The result of that vote, for the object that takes over. */
   readonly standing?: KnownCluster | undefined;
-  /** True if the gateway has a gRPC port, to which a member's address may lead (detours.ts). */
+  /**
+   * True if the gateway has a gRPC port, to which a member's address may lead
+   * (fallback-addresses.ts).
+   */
   readonly hasRpcProxy?: boolean;
   readonly options?: Partial<GatewayMembersOptions>;
 }

@@ -242,7 +242,7 @@ var ke,Yl,Bm,Bn,Gi,_s,Zl,ys,Xl,Ui,Ki,Gm,Tr=Symbol.for("pv"),xs={},ks=[],Km=/\
 ion po(e){e&&e.parentNode&&e.remove()}function bs(e,t,n,o,r){var i={type:e,p\
 rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Tr,_\
 _v:r||++Yl,__i:-1,__u:0};return!r&&ke.vnode&&ke.vnode(i),i}function M(e){ret\
-urn e.children}function vs(e,t){this.props=e,this.context=t,this.__g=0}funct\
+urn e.children}function ws(e,t){this.props=e,this.context=t,this.__g=0}funct\
 ion ho(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)\
 return n.__e;if(typeof e.type!="function"||e.props.__P)return null}return e.\
 __&&ho(e.__,e.__i+1)}function Kl(e){(8&e.__g||(e.__g|=8,Bn.push(e),_s++))&&G\
@@ -298,10 +298,10 @@ n(t){var n=this.__e;if(n){if(n=n[e],t[ys]==null)t[ys]=Ui++;else if(t[ys]<thi\
 s.__a[e])return;return n(ke.event?ke.event(t):t)}}}function Yi(e,t,n,o,r,i,a\
 ,l,u,f){var d,p,y,b,x,R,C,L,_,j,N,ne,F,ie,U,le,Y,D,X=t.type;if(t.constructor\
 !==Tr)return null;128&n.__u&&(u=32&n.__u,d=n.__c.__z)&&(t.__u|=u,p=i=[],d.no\
-deType==8?l=ws(d,i):i.push(d),l=i[0]||l),(d=ke.__b)&&d(t);e:if(typeof X=="fu\
+deType==8?l=vs(d,i):i.push(d),l=i[0]||l),(d=ke.__b)&&d(t);e:if(typeof X=="fu\
 nction"){y=a.length;try{if(L=t.props,_=(d=X.prototype)&&d.render,j=(d=X.cont\
 extType)&&o[d.__c],N=d?j?j.props.value:d.__:o,(b=n.__c)?(t.__c=b,2&b.__g&&(b\
-.__g|=1)):(_?t.__c=b=new X(L,N):(t.__c=b=new vs(L,N),b.constructor=X,b.rende\
+.__g|=1)):(_?t.__c=b=new X(L,N):(t.__c=b=new ws(L,N),b.constructor=X,b.rende\
 r=ep),j&&j.sub(b),b.state||(b.state={}),b.__n=o,b.__g|=8,b.__h=[],b.__k=[]),\
 _&&(b.__s||(b.__s=b.state),X.getDerivedStateFromProps&&(b.__s==b.state&&(b._\
 _s=go({},b.__s)),go(b.__s,X.getDerivedStateFromProps(L,b.__s)))),x=b.props,R\
@@ -325,13 +325,13 @@ o,r,i,a,l,u,f),L.__P&&(t.__e=null,l=d),t.__u&=-161,p&&p.some(po),b.__h.lengt\
 h&&a.push(b),1&b.__g&&(b.__g&=-4)}catch(E){if(a.length=y,t.__v=null,u||i)if(\
 E&&E.then){if(t.__u|=128|u,i){for(~(Y=i.indexOf(l||void 0))||(Y=i.length);(D\
 =i[Y-1])&&D.nodeType==8;)Y--;for(;Y<i.length;Y++)if(D=i[Y])if(i[Y]=null,U){i\
-f(D==le)break}else{if(D.nodeType!=8)break;D.data.startsWith("$s")&&(le=ws(U=\
-D))}}if(!U){for(;l&&l.nodeType==8&&l.nextSibling;)l=l.nextSibling;U=l}(d=ws(\
+f(D==le)break}else{if(D.nodeType!=8)break;D.data.startsWith("$s")&&(le=vs(U=\
+D))}}if(!U){for(;l&&l.nodeType==8&&l.nextSibling;)l=l.nextSibling;U=l}(d=vs(\
 U=t.__c.__z||(t.__c.__z=U)))?(t.__e=U,l=d):t.__e=l,l=l&&l.nextSibling}else i\
 &&i.some(po);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(o\
 e){oe&&(oe.__=t)}),E&&E.then||su(t),(d=n.__c)&&d.__v!=t&&((t.__c=d).__v=t),k\
 e.__e(E,t,n)}}else l=t.__e=Xm(n.__e,t,n,o,r,i,a,u,f,e);return(d=ke.diffed)&&\
-d(t),l}function ws(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var\
+d(t),l}function vs(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var\
  n=1;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))n++;else\
  if(e.data.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function su(e){e&&\
 (e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(su))}function iu(e,t,n){for(var o=0\
@@ -362,7 +362,7 @@ o&&(o=o.__c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)\
 ount&&ke.unmount(e),!(o=e.ref)||o.current&&o.current!=e.__e||Zi(o,null,t,e),\
 o=e.__c){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(l){ke.\
 __e(l,t)}o.__P=o.__n=null}if(o=e.__k)for(a=0;a<o.length;a++)o[a]&&Xi(o[a],t,\
-typeof e.type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=ws(\
+typeof e.type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=vs(\
 o,i=[]))&&(o==e.__e&&i.some(po),po(r),po(o)),po(e.__e)),e.__e=e.__c=e.__=nul\
 l}function ep(e,t,n){return this.constructor(e,n)}function au(e,t){var n,o,r\
 ,i;ke.__&&ke.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?\
@@ -373,11 +373,11 @@ var r,i,a;t=t.__;)if((r=t.__c)&&(t=r.__v)&&!(1&r.__g)){r.__g|=4;try{if((a=(i\
 =r.constructor)&&i.getDerivedStateFromError)&&r.setState(i.getDerivedStateFr\
 omError(e)),r.componentDidCatch&&(r.componentDidCatch(e,o||{}),a=1),a&&8&r._\
 _g)return void(r.__g|=2)}catch(l){e=l}}throw _s=0,e}},Yl=0,Bm=function(e){re\
-turn e!=null&&e.constructor===Tr},vs.prototype.setState=function(e,t){var n=\
+turn e!=null&&e.constructor===Tr},ws.prototype.setState=function(e,t){var n=\
 this.__s;n&&n!=this.state||(n=this.__s=go({},this.state)),typeof e=="functio\
 n"&&(e=e(go({},n),this.props)),e&&(go(n,e),this.__v&&(t&&this.__k.push(t),Kl\
-(this)))},vs.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&thi\
-s.__h.push(e),Kl(this))},vs.prototype.render=M,Bn=[],_s=0,Zl=function(e,t){r\
+(this)))},ws.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&thi\
+s.__h.push(e),Kl(this))},ws.prototype.render=M,Bn=[],_s=0,Zl=function(e,t){r\
 eturn e.__v.__b-t.__v.__b},ys=Symbol(),Xl=/(PointerCapture)$|Capture$/i,Ui=0\
 ,Ki={},Gm=0;var gu,At,lu,ea=Object.is,Ss=0,hu=[],Ps=[],gt=ke,uu=gt.__r,cu=gt\
 .diffed,du=gt.__c,fu=gt.unmount;function Or(e){var t=gu++;gt.__h&&gt.__h(At,\
@@ -415,7 +415,7 @@ ar mu=typeof requestAnimationFrame=="function";function op(e){var t=function\
 tionFrame||((lu=gt.requestAnimationFrame)||op)(np)}function Lr(e){var t=e.__\
 c;typeof t=="function"&&(e.__c=void 0,t())}function ta(e){e.__c=e.__()}funct\
 ion na(e,t){return!e||e.length!=t.length||t.some(function(n,o){return!ea(n,e\
-[o])})}function bu(e,t){return typeof t=="function"?t(e):t}function vu(e,t){\
+[o])})}function bu(e,t){return typeof t=="function"?t(e):t}function wu(e,t){\
 return t===0?e:\`\${e}~\${String(t)}\`}function rt(e){return e.includes("~")\
 ?e.replace(/~[1-9]\\d{0,3}$/,""):e}function st(e){return Number(e.slice(rt(e\
 ).length+1))}var Et=class{#t;#e=new Set;constructor(t){this.#t=t}get value()\
@@ -430,642 +430,654 @@ ntries(t).filter(([,o])=>o!==void 0&&o!=="").map(([o,r])=>\`\${o}=\${encodeU\
 RIComponent(r??"")}\`);return e.map(encodeURIComponent).join("/")+(n.length?\
 \`?\${n.join("&")}\`:"")}function H(e,t={}){return\`#/\${A(e,t)}\`}function \
 W(e){let{path:t,query:n}=Z.value;return H(t,{...n,...e})}function Ke(e,t="pu\
-sh"){history[\`\${t}State\`](null,"",e),Z.set(oa())}var sp=new Intl.NumberFo\
-rmat("en",{maximumFractionDigits:0});function k(e){return sp.format(e).repla\
-ceAll(",","\\u202F")}function he(e,t){return\`\${k(e)} \${t}\${e===1?"":"s"}\
-\`}function Cs(e,t){return\`\${t&&e>0?"\\u2264\\xA0":""}\${k(e)}\`}function \
-Go(e){return e?"Records (approx.)":"Records"}function Qt(e){return e>=1e6?\`\
-\${Dn(e/1e6)}M\`:e>=1e4?\`\${Dn(e/1e3)}k\`:Dn(e)}function Dn(e){return e>=10\
-0?k(e):String(Number(e.toFixed(1)))}function Xe(e){let t=["B","KiB","MiB","G\
-iB","TiB"],n=Math.min(4,Math.floor(Math.log2(Math.max(1,e))/10));return\`\${\
-Dn(e/1024**n)} \${t[n]??""}\`}function He(e){if(e>0&&e<1)return\`\${Dn(e*1e3\
-)} \\xB5s\`;if(e<1e3)return\`\${Dn(e)} ms\`;let t=e/1e3;return t<120?\`\${Dn\
-(t)} s\`:t<7200?\`\${k(t/60)} min\`:t<172800?\`\${Dn(t/3600)} h\`:\`\${Dn(t/\
-86400)} days\`}function ge(e,t){return e==null?"\\u2013":t(e)}var ra=e=>Stri\
-ng(e).padStart(2,"0");function Dr(e){let t=new Date(e);return[t.getHours(),t\
-.getMinutes(),t.getSeconds()].map(ra).join(":")}function Tt(e){let t=new Dat\
-e(e);if(Number.isNaN(t.getTime()))return\`\${e} ms since 1970\`;let n=[t.get\
-FullYear(),t.getMonth()+1,t.getDate()].map(ra).join("-"),o=String(t.getMilli\
-seconds()).padStart(3,"0");return\`\${n} \${Dr(e)}.\${o} \${wu(e)}\`}functio\
-n jn(e){return\`\${Dr(e)} \${wu(e)}\`}function wu(e){let t=Math.round(new Da\
-te(e).getTimezoneOffset());if(t===0)return"UTC";let n=Math.abs(t),o=n%60===0\
-?"":\`:\${ra(n%60)}\`;return\`UTC\${t<0?"+":"-"}\${Math.floor(n/60)}\${o}\`}\
-var zt=new Intl.DateTimeFormat().resolvedOptions().timeZone;function Wt(e){l\
-et t=e.replace(/\\s/g,"");return/^\\d+$/.test(t)&&Number.isSafeInteger(Numbe\
-r(t))?Number(t):void 0}var Ue={now:()=>typeof performance>"u"?Date.now():per\
-formance.now(),wallNow:()=>Date.now(),setTimer(e,t){let n=setTimeout(t,e);re\
-turn{cancel:()=>{clearTimeout(n)},unref:()=>{Object(n).unref?.()}}},defer(e)\
-{setTimeout(e,0)}},Ms={next:()=>Math.random(),uuid(){let e=crypto.getRandomV\
-alues(new Uint8Array(16)),t=[...e].map(l=>l.toString(16).padStart(2,"0")).jo\
-in(""),n=(e[8]??0)&63|128,[o,r,i]=[t.slice(0,8),t.slice(8,12),t.slice(13,16)\
-],a=n.toString(16)+t.slice(18,20);return\`\${o}-\${r}-4\${i}-\${a}-\${t.slic\
-e(20)}\`}};function nn({compact:e,compactedOffset:t,purgeCount:n,erasing:o})\
-{return(e??t??n??o)!==void 0}function Rs(e){return e.some(nn)?"at most ":""}\
-async function _u(e,{start:t,end:n},o){let[r,i,a]=[e,n,e],l=1/0;for(;r>0&&i>\
-t;){let u=Math.max(t,i-a),f=await o({start:u,end:i},r);f===void 0&&i-u>1?l=u\
-:[r,i]=[r-(f??1),u],a=i>l?Math.ceil((i-l)/2):a*8}return i}var ip="proglog-er\
-ased",Ko={compactAfterMs:0,tombstoneMs:864e5};function jr({isNull:e,produced\
-AtMs:t,headerList:n,headers:o}){return e!==!0||t!==void 0||n!==void 0?!1:o?.\
-[ip]==="true"&&Object.keys(o).length===1}var ap=/\\\\.[^"\\\\]*"\\s*:/,xu=/\\\
-s*:/y;function Te(e){let t=JSON.parse(e);if(!e.includes("\\\\")||!ap.test(e)\
-)return t;let{numbered:n,names:o}=lp(e);return up(JSON.parse(n),o)}function \
-lp(e){let t=[],[n,o]=["",0];for(let r=e.indexOf('"');r>=0;){let i=r+1;for(;e\
-[i]!=='"';)i+=e[i]==="\\\\"?2:1;i+=1,xu.lastIndex=i,xu.test(e)&&(n+=\`\${e.s\
+sh"){history[\`\${t}State\`](null,"",e),Z.set(oa())}var Ue={now:()=>typeof p\
+erformance>"u"?Date.now():performance.now(),wallNow:()=>Date.now(),setTimer(\
+e,t){let n=setTimeout(t,e);return{cancel:()=>{clearTimeout(n)},unref:()=>{Ob\
+ject(n).unref?.()}}},defer(e){setTimeout(e,0)}},Cs={next:()=>Math.random(),u\
+uid(){let e=crypto.getRandomValues(new Uint8Array(16)),t=[...e].map(l=>l.toS\
+tring(16).padStart(2,"0")).join(""),n=(e[8]??0)&63|128,[o,r,i]=[t.slice(0,8)\
+,t.slice(8,12),t.slice(13,16)],a=n.toString(16)+t.slice(18,20);return\`\${o}\
+-\${r}-4\${i}-\${a}-\${t.slice(20)}\`}};var sp=/\\\\.[^"\\\\]*"\\s*:/,vu=/\\\
+s*:/y;function Te(e){let t=JSON.parse(e);if(!e.includes("\\\\")||!sp.test(e)\
+)return t;let{numbered:n,names:o}=ip(e);return ap(JSON.parse(n),o)}function \
+ip(e){let t=[],[n,o]=["",0];for(let r=e.indexOf('"');r>=0;){let i=r+1;for(;e\
+[i]!=='"';)i+=e[i]==="\\\\"?2:1;i+=1,vu.lastIndex=i,vu.test(e)&&(n+=\`\${e.s\
 lice(o,r)}"\${t.length}"\`,t.push(JSON.parse(e.slice(r,i))),o=i),r=e.indexOf\
-('"',i)}return{numbered:n+e.slice(o),names:t}}function up(e,t){let n={root:e\
+('"',i)}return{numbered:n+e.slice(o),names:t}}function ap(e,t){let n={root:e\
 },o=[n];for(let r=o.pop();r!==void 0;r=o.pop())for(let[i,a]of Object.entries\
-(r)){if(typeof a!="object"||a===null)continue;let l=Array.isArray(a)?a:cp(a,\
-t);r[i]=l,o.push(l)}return n.root}function cp(e,t){let n=Object.entries(e);r\
-eturn Object.fromEntries(n.map(([o,r])=>[t[Number(o)]??"",r]))}var sa=/"[^"\\\
-\\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;function Uo(e){return\
- ku(Te(e),Su(e,1)[0])}function $n(e){let{messages:t,jobs:n,...o}=Te(e),r=Su(\
-e,3);return{...o,records:(t??n??[]).map((i,a)=>ku(i,r[a]))}}function ku(e,t=\
-""){let{message:n,isNull:o,encoding:r}=e;return o===!0?{...e,message:"",form\
-:"null"}:typeof n!="string"||e.json?{...e,message:t,form:"JSON"}:{...e,messa\
-ge:n,form:r==="base64"?"bytes":"text"}}function Su(e,t){let n=[],[o,r,i]=[0,\
--1,""];for(let{0:a,index:l}of e.matchAll(sa))o===t&&a===":"&&i==='"message"'\
-&&(r=l+1),o===t&&r>=0&&(a===","||a==="}")&&(n.push(e.slice(r,l)),r=-1),o+=Ns\
-(a),i=a;return n}function Pu(e){let t=[],[n,o]=[0,0];for(let{0:r,index:i}of \
-e.matchAll(sa))n===2&&r==="{"&&(o=i),n+=Ns(r),n===2&&r==="}"&&t.push(e.slice\
-(o,i+1));return t.map(r=>r.replace(/[\\r\\n]/g," "))}function Ns(e){return e\
-==="{"||e==="["?1:e==="}"||e==="]"?-1:0}function Cu(e,t=1/0){try{Te(e)}catch\
-{return}let n=[];for(let{0:r,index:i}of e.matchAll(sa)){if(i>=t)break;n.push\
-(r.slice(0,t-i))}let o=0;return n.map((r,i)=>{let a=Ns(r);o+=a;let l=Ns(n[i+\
-a]??"")===-a,u=a!==0&&l?"":\`
+(r)){if(typeof a!="object"||a===null)continue;let l=Array.isArray(a)?a:lp(a,\
+t);r[i]=l,o.push(l)}return n.root}function lp(e,t){let n=Object.entries(e);r\
+eturn Object.fromEntries(n.map(([o,r])=>[t[Number(o)]??"",r]))}var Ms="progl\
+og-token",Dn=new Et({token:Rs(e=>e.getItem(Ms))??"",state:"open"}),Go=new Et\
+(""),_u=0;function xu(){return Ue.wallNow()+_u}var St=class extends Error{co\
+de;outcome;constructor(t={}){super(t.detail??"The node didn't answer."),this\
+.code=t.code??"no-answer",this.outcome=t.outcome===void 0?"unknown":t.outcom\
+e}};function ht(e){return e instanceof St?e:new St({detail:\`The page can't \
+use the answer: \${String(e)}\`,code:"page"})}function Rs(e){try{return e(se\
+ssionStorage)}catch{return}}function ku(e){Dn.set({token:e,state:"open"})}fu\
+nction Su(){Dn.set({token:"",state:"open"}),Rs(e=>e.removeItem(Ms)),location\
+.reload()}async function it(e,t={}){return(await Pu(e,t)).body}async functio\
+n Pu(e,t){let{token:n,state:o}=Dn.value;if(o!=="open")throw new St;let{timeo\
+utMs:r=15e3,...i}=t,a=new Headers(i.headers);i.body!==void 0&&a.set("Content\
+-Type","application/json"),n!==""&&a.set("Authorization",\`Bearer \${encodeU\
+RI(n)}\`);let l=new AbortController,u=()=>l.abort(),f=Ue.setTimer(r,u);i.sig\
+nal?.addEventListener("abort",u);try{let d={cache:"no-store",redirect:"error\
+",signal:l.signal},p=await fetch(e,{...i,...d,headers:a});if(n===Dn.value.to\
+ken&&up(p,n),p.ok)return{status:p.status,body:await p.blob()};throw new St(a\
+wait p.json())}catch(d){throw d instanceof St?d:new St}finally{f.cancel(),i.\
+signal?.removeEventListener("abort",u)}}async function Ye(e,t){return it(awa\
+it Cu(e),t)}async function Ko(e,t,n){let o=JSON.stringify({...t,ifNew:!0}),{\
+status:r}=await Pu(await Cu(e),{method:"PUT",body:o});if(r!==201)throw new S\
+t({code:"exists",detail:\`\${n} already exists.\`,outcome:"not_applied"})}fu\
+nction yo(e){let{code:t,message:n}=ht(e);throw new St({code:t,detail:n,outco\
+me:"not_applied"})}async function Cu(e){try{let{ticket:t}=Te(await(await it(\
+"ticket")).text());return\`\${e}\${e.includes("?")?"&":"?"}ticket=\${encodeU\
+RIComponent(t)}\`}catch(t){let{code:n}=ht(t);return n==="unsafe-change"||n==\
+="not-found"?e:yo(t)}}function up({status:e,ok:t,headers:n},o){let r=Date.pa\
+rse(n.get("Date")??"");Number.isNaN(r)||(_u=r-Ue.wallNow());let i=n.get("X-P\
+roglog-Node");i!==null&&i!==Go.value&&Go.set(i),t&&o!==""&&Rs(a=>a.setItem(M\
+s,o)),!(e!==401||Dn.value.state!=="open")&&(Rs(a=>a.removeItem(Ms)),Dn.set({\
+token:"",state:o===""?"asking":"refused"}))}function Ns(e){Dn.value.token===\
+""||e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),it(e.currentTarget\
+.href).catch(t=>new Blob([ht(t).message],{type:"text/plain"})).then(t=>locat\
+ion.assign(URL.createObjectURL(t))))}var cp=60,dp=1e4,fp=2e4,Mu=new Et(void \
+0);document.addEventListener("visibilitychange",()=>{document.hidden||bo()})\
+;function bo(){Mu.set(void 0)}var Dr=class{bytes=0;#t;constructor(t){this.#t\
+=t}async blob(t,n={}){let o=await it(t,{...n,signal:this.#t});return this.by\
+tes+=o.size,o}async text(t,n){return(await this.blob(t,n)).text()}async json\
+(t,n){return Te(await this.text(t,n))}async list(t,n={}){let o=[],r;do{let i\
+=await this.json(A(t,{...n,after:r}));o.push(...i[t.at(-1)??""]??[]),r=i.nex\
+t??void 0}while(r!==void 0);return o}};function J(e,t,n={}){let[,o]=re({}),r\
+=ze({key:e,polled:{}});r.current.key!==e&&(r.current={key:e,polled:{}});let \
+i=r.current;return Ze(()=>{if(n.isPaused!==!0)return mp(t,n,i.polled,a=>{i.p\
+olled=a,o({})})},[i,n.isPaused]),n.isPaused===!0?{...i.polled,isPaused:!0}:i\
+.polled}function mp(e,{everyMs:t=2e3,everyMsMax:n=3e4,weight:o=1,hasRates:r=\
+!1},i,a){let l,u,[f,d]=[0,0],p=()=>{l?.cancel(),u?.abort()},y=async()=>{p();\
+let{signal:x}=u=new AbortController,R=new Dr(x),C=await e(R,i.value).then(ne\
+=>({value:ne,atMs:Ue.wallNow()}),ne=>({...i,problem:ht(ne)}));if(x.aborted)r\
+eturn;a(i=C),f=C.problem===void 0?0:f+1,d+=1;let L=Math.min(n,o*R.bytes/cp),\
+_=r&&d===1?0:L,j=f>0?Math.min(dp,500*2**f):t,N=Math.max(j,_,document.hidden?\
+fp:0);N<1/0&&(l=Ue.setTimer(N,()=>{y()}))};y();let b=Mu.listen(()=>{y()});re\
+turn()=>{b(),p()}}var ra=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:,]|[^\\s{}[\
+\\]:,"]+/g;function Uo(e){return Ru(Te(e),Nu(e,1)[0])}function jn(e){let{mes\
+sages:t,jobs:n,...o}=Te(e),r=Nu(e,3);return{...o,records:(t??n??[]).map((i,a\
+)=>Ru(i,r[a]))}}function Ru(e,t=""){let{message:n,isNull:o,encoding:r}=e;ret\
+urn o===!0?{...e,message:"",form:"null"}:typeof n!="string"||e.json?{...e,me\
+ssage:t,form:"JSON"}:{...e,message:n,form:r==="base64"?"bytes":"text"}}funct\
+ion Nu(e,t){let n=[],[o,r,i]=[0,-1,""];for(let{0:a,index:l}of e.matchAll(ra)\
+)o===t&&a===":"&&i==='"message"'&&(r=l+1),o===t&&r>=0&&(a===","||a==="}")&&(\
+n.push(e.slice(r,l)),r=-1),o+=Ts(a),i=a;return n}function Tu(e){let t=[],[n,\
+o]=[0,0];for(let{0:r,index:i}of e.matchAll(ra))n===2&&r==="{"&&(o=i),n+=Ts(r\
+),n===2&&r==="}"&&t.push(e.slice(o,i+1));return t.map(r=>r.replace(/[\\r\\n]\
+/g," "))}function Ts(e){return e==="{"||e==="["?1:e==="}"||e==="]"?-1:0}func\
+tion Lu(e,t=1/0){try{Te(e)}catch{return}let n=[];for(let{0:r,index:i}of e.ma\
+tchAll(ra)){if(i>=t)break;n.push(r.slice(0,t-i))}let o=0;return n.map((r,i)=\
+>{let a=Ts(r);o+=a;let l=Ts(n[i+a]??"")===-a,u=a!==0&&l?"":\`
 \${"  ".repeat(Math.min(o,16))}\`;return a<0?{kind:"plain",text:u+r}:a>0||r=\
 ==","?{kind:"plain",text:r+u}:r===":"?{kind:"plain",text:": "}:r.startsWith(\
 '"')?{kind:n[i+1]===":"?"name":"string",text:r}:{kind:"literal",text:r}})}fu\
-nction Mu(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
+nction Ou(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
 =String.fromCharCode(...o).replace(/[^ -~]/g,".");t.push(\`\${n.toString(16)\
-.padStart(4,"0")}  \${Ru(o).padEnd(23)}  \${r}\`)}return t.join(\`
-\`)}function Ru(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
-in(" ")}function Nu(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
-harCodeAt(0));return Ru(o)+(n.length>t?" \\u2026":"")}var dp=/(?![\\t\\n])[\\\
+.padStart(4,"0")}  \${Du(o).padEnd(23)}  \${r}\`)}return t.join(\`
+\`)}function Du(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
+in(" ")}function ju(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
+harCodeAt(0));return Du(o)+(n.length>t?" \\u2026":"")}var pp=/(?![\\t\\n])[\\\
 p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function S(e,t=1/0){return e.slice(0,t\
-).replace(dp,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
-UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Ts="prog\
-log-token",An=new Et({token:Ls(e=>e.getItem(Ts))??"",state:"open"}),Yo=new E\
-t(""),Tu=0;function Lu(){return Ue.wallNow()+Tu}var St=class extends Error{c\
-ode;outcome;constructor(t={}){super(t.detail??"The node didn't answer."),thi\
-s.code=t.code??"no-answer",this.outcome=t.outcome===void 0?"unknown":t.outco\
-me}};function ht(e){return e instanceof St?e:new St({detail:\`The page can't\
- use the answer: \${String(e)}\`,code:"page"})}function Ls(e){try{return e(s\
-essionStorage)}catch{return}}function Ou(e){An.set({token:e,state:"open"})}f\
-unction Du(){An.set({token:"",state:"open"}),Ls(e=>e.removeItem(Ts)),locatio\
-n.reload()}async function it(e,t={}){return(await ju(e,t)).body}async functi\
-on ju(e,t){let{token:n,state:o}=An.value;if(o!=="open")throw new St;let{time\
-outMs:r=15e3,...i}=t,a=new Headers(i.headers);i.body!==void 0&&a.set("Conten\
-t-Type","application/json"),n!==""&&a.set("Authorization",\`Bearer \${encode\
-URI(n)}\`);let l=new AbortController,u=()=>l.abort(),f=Ue.setTimer(r,u);i.si\
-gnal?.addEventListener("abort",u);try{let d={cache:"no-store",redirect:"erro\
-r",signal:l.signal},p=await fetch(e,{...i,...d,headers:a});if(n===An.value.t\
-oken&&fp(p,n),p.ok)return{status:p.status,body:await p.blob()};throw new St(\
-await p.json())}catch(d){throw d instanceof St?d:new St}finally{f.cancel(),i\
-.signal?.removeEventListener("abort",u)}}async function Ye(e,t){return it(aw\
-ait $u(e),t)}async function Zo(e,t,n){let o=JSON.stringify({...t,ifNew:!0}),\
-{status:r}=await ju(await $u(e),{method:"PUT",body:o});if(r!==201)throw new \
-St({code:"exists",detail:\`\${n} already exists.\`,outcome:"not_applied"})}f\
-unction yo(e){let{code:t,message:n}=ht(e);throw new St({code:t,detail:n,outc\
-ome:"not_applied"})}async function $u(e){try{let{ticket:t}=Te(await(await it\
-("ticket")).text());return\`\${e}\${e.includes("?")?"&":"?"}ticket=\${encode\
-URIComponent(t)}\`}catch(t){let{code:n}=ht(t);return n==="unsafe-change"||n=\
-=="not-found"?e:yo(t)}}function fp({status:e,ok:t,headers:n},o){let r=Date.p\
-arse(n.get("Date")??"");Number.isNaN(r)||(Tu=r-Ue.wallNow());let i=n.get("X-\
-Proglog-Node");i!==null&&i!==Yo.value&&Yo.set(i),t&&o!==""&&Ls(a=>a.setItem(\
-Ts,o)),!(e!==401||An.value.state!=="open")&&(Ls(a=>a.removeItem(Ts)),An.set(\
-{token:"",state:o===""?"asking":"refused"}))}function Os(e){An.value.token==\
-=""||e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),it(e.currentTarge\
-t.href).catch(t=>new Blob([ht(t).message],{type:"text/plain"})).then(t=>loca\
-tion.assign(URL.createObjectURL(t))))}function bo(e=[],t){let{atMs:n,values:\
-o}=t,i=n-(e.at(-1)?.atMs??n)>45e3?[{atMs:n-1,values:o.map(()=>null)}]:[];ret\
-urn[...e.filter(a=>a.atMs>=n-3e5),...i,t]}function $r(e,t){return e>=0&&t>0&\
-&t<=45e3?1e3*e/t:null}function Au(e){let t=[],n=[];for(let o of e.split(\`
+).replace(pp,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
+UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var gp=Symbo\
+l.for("pv"),hp=0;function s(e,t,n,o,r,i){t||(t={});var a,l,u=t;if("ref"in u&\
+&typeof e!="function")for(l in u={},t)l=="ref"?a=t[l]:u[l]=t[l];var f={type:\
+e,props:u,key:n,ref:a,__k:null,__:null,__b:0,__e:null,__c:null,constructor:g\
+p,__v:--hp,__i:-1,__u:0};return(r||i)&&(f.__source=r,f.__self=i),ke.vnode&&k\
+e.vnode(f),f}function Gn({value:e,problem:t,isPaused:n}){return e===void 0&&\
+t===void 0&&n!==!0}function Yo(){return s("span",{class:"pending",hidden:!0}\
+)}var Ls=new Et(new Map);function fn({children:e}){let t=Bo(),n=Ls.value;ret\
+urn Ze(()=>Ls.set(n.set(t,e))),Ze(()=>()=>{n.delete(t),Ls.set(n)},[]),null}f\
+unction $u(){return s("div",{id:"tray",children:[...On(Ls)].map(([e,t])=>s("\
+div",{children:t},e))})}var Zo=new Et(void 0),Kn=new Et(void 0);Z.listen(()=\
+>{Zo.set(void 0),Kn.set(void 0)});var Au="Your permissions are still loading\
+.",Eu="The node hasn't reported your permissions yet.",yp={not_applied:"Noth\
+ing was changed.",unknown:"The change may have been made."};function wt(e,t=\
+"write"){let n=A(e===void 0?["dashboard","rights"]:["logs",e,"rights"]),{val\
+ue:o,problem:r}=J(n,async i=>i.json(n),{everyMs:3e4});return o===void 0?r===\
+void 0?Au:Eu:o[t==="write"?"reason":"adminReason"]??void 0}function Xo({reas\
+on:e}){return e===Au?s(Yo,{}):e===void 0||e===Eu?null:s("p",{class:"notice p\
+lain",children:[s("strong",{children:"You can't change anything here."})," "\
+,e]})}function sa({detail:e}){return e>1}function ve(e){let{refusal:t}=e,[n,\
+o]=re(!1),r=async()=>{t!==void 0&&Kn.set({tone:"bad",text:t}),!(t!==void 0||\
+n)&&(Kn.set(void 0),"form"in e?Zo.set(e.form):e.question?Zo.set({...e.questi\
+on,change:e.change}):(o(!0),Kn.set(await Vu(e.change)),o(!1)))};return s("bu\
+tton",{type:"button",class:e.isDangerous?"danger":e.isPrimary?"primary":void\
+ 0,"aria-label":e.label,"aria-disabled":t!==void 0||n,title:t,onClick:i=>sa(\
+i)||void r(),onKeyDown:i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),chil\
+dren:e.children})}async function Os(e){let t=new AbortController,n=Z.listen(\
+()=>t.abort());try{let o=await e(new Dr(t.signal));t.signal.aborted||Ke(o)}c\
+atch(o){t.signal.aborted||Kn.set({tone:"bad",text:ht(o).message})}finally{n(\
+)}}async function Vu(e){try{return{tone:"good",text:await e()}}catch(t){let{\
+message:n,outcome:o}=ht(t);return{tone:"bad",text:\`\${n} \${yp[o??""]??""}\`\
+}}finally{bo()}}function Fu(){let e=On(Zo),t=On(Kn);return s(M,{children:[e&\
+&s(bp,{shown:e}),s("div",{id:"result",role:"status",children:t&&s("p",{class\
+:\`notice \${t.tone}\`,children:[s("span",{children:S(t.text,500)}),s("butto\
+n",{type:"button",onClick:()=>Kn.set(void 0),children:"Dismiss"})]})})]})}fu\
+nction bp({shown:e}){let t=ze(null),[n,o]=re(""),[r,i]=re(void 0);Pn(()=>t.c\
+urrent?.showModal(),[]);let a="change"in e?e.name:void 0,l=r!=="busy"&&(a===\
+void 0||n.trim()===a),u=()=>{t.current?.close(),Zo.value===e&&Zo.set(void 0)\
+},f=async d=>{i("busy"),"change"in e&&u();let p=await Vu("change"in e?e.chan\
+ge:async()=>e.submit(d));if(p.tone==="bad"&&t.current?.open===!0){i(p);retur\
+n}u(),Kn.set(p)};return s("dialog",{ref:t,"aria-labelledby":"question",onClo\
+se:u,children:s("form",{autocomplete:"off",onSubmit:d=>{d.preventDefault(),l\
+&&f(d.currentTarget)},children:[s("h2",{id:"question",children:e.title}),e.b\
+ody,a!==void 0&&s(wp,{name:a,onType:o}),typeof r=="object"&&s("p",{class:"no\
+tice bad",role:"alert",children:S(r.text,500)}),s("div",{class:"row end",chi\
+ldren:[s("button",{type:"button",onClick:u,children:"Cancel"}),s("button",{t\
+ype:"submit",class:"change"in e?"primary danger":"primary","aria-disabled":!\
+l,children:e.verb})]})]})})}function wp(e){return s("label",{children:[s("sp\
+an",{children:["Type ",s("code",{children:S(e.name)})," to confirm"]}),s("in\
+put",{type:"text",spellcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t.c\
+urrentTarget.value)})]})}var vp=new Intl.NumberFormat("en",{maximumFractionD\
+igits:0});function k(e){return vp.format(e).replaceAll(",","\\u202F")}functi\
+on he(e,t){return\`\${k(e)} \${t}\${e===1?"":"s"}\`}function Ds(e,t){return\`\
+\${t&&e>0?"\\u2264\\xA0":""}\${k(e)}\`}function er(e){return e?"Records (app\
+rox.)":"Records"}function Qt(e){return e>=1e6?\`\${$n(e/1e6)}M\`:e>=1e4?\`\$\
+{$n(e/1e3)}k\`:$n(e)}function $n(e){return e>=100?k(e):String(Number(e.toFix\
+ed(1)))}function Xe(e){let t=["B","KiB","MiB","GiB","TiB"],n=Math.min(4,Math\
+.floor(Math.log2(Math.max(1,e))/10));return\`\${$n(e/1024**n)} \${t[n]??""}\`\
+}function He(e){if(e>0&&e<1)return\`\${$n(e*1e3)} \\xB5s\`;if(e<1e3)return\`\
+\${$n(e)} ms\`;let t=e/1e3;return t<120?\`\${$n(t)} s\`:t<7200?\`\${k(t/60)}\
+ min\`:t<172800?\`\${$n(t/3600)} h\`:\`\${$n(t/86400)} days\`}function ge(e,\
+t){return e==null?"\\u2013":t(e)}var ia=e=>String(e).padStart(2,"0");functio\
+n jr(e){let t=new Date(e);return[t.getHours(),t.getMinutes(),t.getSeconds()]\
+.map(ia).join(":")}function Tt(e){let t=new Date(e);if(Number.isNaN(t.getTim\
+e()))return\`\${e} ms since 1970\`;let n=[t.getFullYear(),t.getMonth()+1,t.g\
+etDate()].map(ia).join("-"),o=String(t.getMilliseconds()).padStart(3,"0");re\
+turn\`\${n} \${jr(e)}.\${o} \${Iu(e)}\`}function An(e){return\`\${jr(e)} \${\
+Iu(e)}\`}function Iu(e){let t=Math.round(new Date(e).getTimezoneOffset());if\
+(t===0)return"UTC";let n=Math.abs(t),o=n%60===0?"":\`:\${ia(n%60)}\`;return\`\
+UTC\${t<0?"+":"-"}\${Math.floor(n/60)}\${o}\`}var zt=new Intl.DateTimeFormat\
+().resolvedOptions().timeZone;function Wt(e){let t=e.replace(/\\s/g,"");retu\
+rn/^\\d+$/.test(t)&&Number.isSafeInteger(Number(t))?Number(t):void 0}functio\
+n Je(e){return s("div",{class:"heading",children:[s("div",{children:[e.above\
+&&s("nav",{class:"crumbs","aria-label":"Breadcrumb",children:e.above.map(([t\
+,n])=>s("a",{href:n,children:S(t)}))}),s("div",{class:"row",children:[s("h1"\
+,{children:S(e.title)}),e.beside]})]}),s("div",{class:"row",children:e.child\
+ren})]})}function te(e){let t=Bo();return s("section",{class:"card",id:e.id,\
+"aria-labelledby":t,children:[s("div",{class:"card-head",children:[s("h2",{i\
+d:t,children:e.title}),e.tools&&s("div",{class:"row",children:e.tools})]}),e\
+.children]})}function Ce(e){return s("dl",{class:e.as,children:e.facts.map((\
+[t,n,o])=>s("div",{children:[s("dt",{children:t}),s("dd",{class:o||void 0,ch\
+ildren:n})]}))})}function Le({tone:e="plain",children:t}){return s("span",{c\
+lass:\`chip \${e}\`,children:t})}function nn({of:e}){let t=e.length>0?e:[{to\
+ne:"good",text:"OK"}];return s("span",{class:"chips",children:t.map(({tone:n\
+,text:o})=>s(Le,{tone:n,children:o}))})}function tr(e){let{lag:t,deleted:n=0\
+}=e;return s(M,{children:[ge(t,k),n>0&&s("small",{children:[s("br",{}),"+ ",\
+k(n)," deleted"]})]})}function Un(e){let{path:t,query:n}=Z.value;return s("n\
+av",{class:"tabs","aria-label":"Parts of this page",children:e.tabs.map(([o,\
+r,i],a)=>s("a",{href:H(t,{...e.kept,tab:a===0?"":o,append:n.append}),"aria-c\
+urrent":o===e.current?"page":void 0,children:[r," ",i!==void 0&&s("span",{cl\
+ass:"count",children:i})]}))})}function ye({to:e,children:t}){return e===!1?\
+s("a",{class:"button",role:"link",tabIndex:0,"aria-disabled":"true",children\
+:t}):s("a",{class:"button",href:e,children:t})}function B(e){let{problem:t,v\
+alue:n}=e.of;if(t===void 0)return Gn(e.of)?s(Yo,{}):null;if(t.code==="no-ans\
+wer"&&n!==void 0)return null;let o=s("p",{class:"notice warn",role:"status",\
+children:[s("strong",{children:["Can't ",n===void 0?"show":"update"," ",e.wh\
+at,"."]})," ",S(t.message,500)]});return n===void 0?o:s(fn,{children:o})}fun\
+ction vt({at:e}){return s("time",{dateTime:e,title:e,children:Tt(Date.parse(\
+e))})}function nr(e){let[t,n]=re(""),o=ze(-1/0);return Ze(()=>{let r=Math.ma\
+x(0,o.current+e.everyMs-Ue.now()),i=Ue.setTimer(r,()=>{e.text!==""&&(o.curre\
+nt=Ue.now()),n(e.text)});return()=>i.cancel()},[e.text]),s("p",{class:"hidde\
+n","aria-live":"polite",children:t})}function fe(e,t){let n=new FormData(e).\
+get(t);return typeof n=="string"?n:""}function qu(e){let t=ze(null);return P\
+n(()=>{document.title=\`\${e.server}: Token needed \\xB7 proglog\`,t.current\
+?.focus()},[e.server]),s("main",{class:"sign-in",children:s("form",{class:"c\
+ard card-body",autocomplete:"off",onSubmit:n=>{n.preventDefault(),ku(fe(n.cu\
+rrentTarget,"token").trim())},children:[s("img",{src:"dashboard/icon.svg",al\
+t:"",width:"40",height:"40"}),s("h1",{children:[e.server," needs a token"]})\
+,s("p",{class:"note",id:"token-note",children:"A token is a secret from the \
+cluster's access file. This page keeps it until you close the tab."}),s("lab\
+el",{children:["Token",s("input",{ref:t,name:"token",type:"password",autocom\
+plete:"off",required:!0,"aria-invalid":e.isRefused,"aria-describedby":"token\
+-fault token-note"})]}),e.isRefused&&s("p",{id:"token-fault",class:"fault",c\
+hildren:"The node doesn't accept this token."}),s("button",{type:"submit",cl\
+ass:"primary",children:"Continue"})]})})}function js({id:e,name:t},n){let o=\
+n.filter(a=>a.name===t&&a.id!==e);if(o.length===0)return t;let r=n.find(a=>a\
+.id===e)?.rpcAddr,i=r!==void 0&&o.every(({rpcAddr:a})=>a!==r);return\`\${t} \
+(\${i?r:e})\`}function $s(e){let{leader:t,members:n,node:o,quorum:r,readOnly\
+:i}=e,a=y=>js(y,n),l=n.filter(({alive:y})=>!y);if(t===null)return{tone:"bad"\
+,title:r?"No leader":"No leader, no quorum",text:"Writes are refused until a\
+ leader is elected. Reads from this node still work."};if(!r)return{tone:"ba\
+d",title:"No quorum",text:"Too few voters can be reached. Writes are refused\
+, and reads still work."};if(i)return{tone:"bad",title:"Read-only",text:\`\$\
+{a(t)} leads, but refuses writes because its disk is almost full.\`};if(e.so\
+urce==="local"&&t.id!==o.id)return{tone:"warn",title:"The leader doesn't ans\
+wer",text:\`\${a(o)} gets no answer from \${a(t)}, and shows its own view.\`\
+};let u=\`\${a(t)} leads\`;if(l.length>0){let y=l.map(a).join(", "),b=\`\${u\
+}. The others form a quorum, but these can't be reached: \${y}.\`;return{ton\
+e:"warn",title:\`\${l.length} of \${n.length} unreachable\`,text:b}}let f=n.\
+filter(({fitness:y="fit"})=>y!=="fit");if(f.length>0){let y=\`\${u}. Not fit\
+ to lead: \${f.map(a).join(", ")}.\`;return{tone:"warn",title:\`\${f.length}\
+ of \${n.length} unfit\`,text:y}}let d=\`, and all \${n.length} members are \
+reachable\`;return{tone:"good",title:"Healthy",text:\`\${u}\${n.length===1?"\
+ and is the only member":d}.\`}}function Hu(e,t){return/^(?:[A-Za-z0-9._-]{1\
+,253}|\\[[0-9A-Fa-f:.]{2,45}\\]):\\d{1,5}$/.test(e)?\`\${t.protocol}//\${e}/\
+#/cluster\`:void 0}function on({compact:e,compactedOffset:t,purgeCount:n,era\
+sing:o}){return(e??t??n??o)!==void 0}function As(e){return e.some(on)?"at mo\
+st ":""}async function Ju(e,{start:t,end:n},o){let[r,i,a]=[e,n,e],l=1/0;for(\
+;r>0&&i>t;){let u=Math.max(t,i-a),f=await o({start:u,end:i},r);f===void 0&&i\
+-u>1?l=u:[r,i]=[r-(f??1),u],a=i>l?Math.ceil((i-l)/2):a*8}return i}var _p="pr\
+oglog-erased",or={compactAfterMs:0,tombstoneMs:864e5};function $r({isNull:e,\
+producedAtMs:t,headerList:n,headers:o}){return e!==!0||t!==void 0||n!==void \
+0?!1:o?.[_p]==="true"&&Object.keys(o).length===1}function wo(e=[],t){let{atM\
+s:n,values:o}=t,i=n-(e.at(-1)?.atMs??n)>45e3?[{atMs:n-1,values:o.map(()=>nul\
+l)}]:[];return[...e.filter(a=>a.atMs>=n-3e5),...i,t]}function Ar(e,t){return\
+ e>=0&&t>0&&t<=45e3?1e3*e/t:null}function Qu(e){let t=[],n=[];for(let o of e\
+.split(\`
 \`)){if(!o.startsWith("proglog_append_seconds_bucket{"))continue;let r=/[{,]\
 le="([^"]+)".*\\} (\\d+)/.exec(o);r===null||!o.includes('outcome="applied"')\
 ||(t.push(r[1]==="+Inf"?1/0:Number(r[1])),n.push(Number(r[2])))}return{bound\
-s:t,counts:n}}function Eu(e,t,n){if(e===void 0)return null;let o=t.counts.ma\
+s:t,counts:n}}function zu(e,t,n){if(e===void 0)return null;let o=t.counts.ma\
 p((d,p)=>d-(e.counts[p]??0)),r=o.at(-1)??0;if(r<=0||o.some(d=>d<0))return nu\
 ll;let i=r*n,a=o.findIndex(d=>d>=i),l=t.bounds[a-1]??0,u=t.bounds[a]??1/0;if\
 (u===1/0)return l;let f=o[a-1]??0;return l+(u-l)*(i-f)/((o[a]??0)-f)}functio\
-n Vu(e){if(!(e>0))return 1;let t=10**Math.floor(Math.log10(e));return([1,2,5\
-,10].find(o=>o*t>=e*(1-1e-9))??10)*t}function Fu(e,t){let n=new Map;for(let \
+n Wu(e){if(!(e>0))return 1;let t=10**Math.floor(Math.log10(e));return([1,2,5\
+,10].find(o=>o*t>=e*(1-1e-9))??10)*t}function Bu(e,t){let n=new Map;for(let \
 r of e){let i=Math.floor(r.atMs/t)*t;n.set(i,[...n.get(i)??[],r])}let o=(r,i\
 )=>{let a=r.flatMap(({values:l})=>l[i]??[]);return a.length===0?null:ae(a,l=\
 >l)/a.length};return Array.from(n,([r,i])=>({atMs:r,values:(i[0]?.values??[]\
 ).map((a,l)=>o(i,l))})).reverse()}function ae(e,t){return e.reduce((n,o)=>n+\
-t(o),0)}var Iu=50,Ar=100;function er(e,t){let n=Ue.wallNow(),o=n-(t?.points.\
+t(o),0)}var Gu=50,Er=100;function sr(e,t){let n=Ue.wallNow(),o=n-(t?.points.\
 at(-1)?.atMs??n),r=new Map(t?.logs.map(({id:l,endOffset:u})=>[l,u])),i=e.map\
-(l=>{let u=$r(l.endOffset-(r.get(l.id)??0),o);return{...l,rate:u}}),a=$r(0,o\
-)===null?null:ae(i,({rate:l})=>l??0);return{logs:i,points:bo(t?.points,{atMs\
-:n,values:[a]})}}function Vr({name:e,id:t},n){return A(["logs",e,"data"],{id\
-:t,...n,consistency:"local"})}async function Xo(e,t,n){return $n(await e.tex\
-t(Vr(t,n)))}function ia(e,t){return async({start:n,end:o},r)=>Xo(e,t,{from:n\
-,to:o,limit:r})}async function Er(e,t){let n=await e.read(t),{length:o}=n.re\
-cords,r=Ju(n,e.end);if(o>0&&o<t&&(n.next??0)<r)return Er(e,Math.min(o,Math.f\
+(l=>{let u=Ar(l.endOffset-(r.get(l.id)??0),o);return{...l,rate:u}}),a=Ar(0,o\
+)===null?null:ae(i,({rate:l})=>l??0);return{logs:i,points:wo(t?.points,{atMs\
+:n,values:[a]})}}function Fr({name:e,id:t},n){return A(["logs",e,"data"],{id\
+:t,...n,consistency:"local"})}async function rr(e,t,n){return jn(await e.tex\
+t(Fr(t,n)))}function aa(e,t){return async({start:n,end:o},r)=>rr(e,t,{from:n\
+,to:o,limit:r})}async function Vr(e,t){let n=await e.read(t),{length:o}=n.re\
+cords,r=Yu(n,e.end);if(o>0&&o<t&&(n.next??0)<r)return Vr(e,Math.min(o,Math.f\
 loor(t/2)));if(e.further===void 0)return n;let a=n.records.filter(({offset:y\
 })=>y<r),l={start:n.startOffset??0,end:a[0]?.offset??r},{found:u,isAll:f}=aw\
-ait qu(l,t-a.length,e.further),d=[...u,...a],p=f?d[0]?.offset??r:l.start;ret\
+ait Ku(l,t-a.length,e.further),d=[...u,...a],p=f?d[0]?.offset??r:l.start;ret\
 urn{...n,records:d,startOffset:p,next:Math.min(n.next??r,r)}}async function \
-qu(e,t,n){let o=[],r=e.end;return await _u(t,e,async(i,a)=>{let{records:l,ne\
+Ku(e,t,n){let o=[],r=e.end;return await Ju(t,e,async(i,a)=>{let{records:l,ne\
 xt:u}=await n(i,a+1);if(!(l.length>a))return(u??0)<i.end?o.length>0?a:void 0\
 :(o.unshift(...l),r=i.start,l.length)}),{found:o,isAll:r<=e.start}}function \
-Hu(e,t){return async n=>{let o=await Xo(n,e,{from:t+1,limit:1}),r={start:o.s\
-tartOffset??0,end:t},[i]=(await qu(r,1,ia(n,e))).found;return[i?.offset??-1,\
-o.records[0]?.offset??o.next??t+1]}}function mp(e){let t=e.filter(jr),n=(o,{\
+Uu(e,t){return async n=>{let o=await rr(n,e,{from:t+1,limit:1}),r={start:o.s\
+tartOffset??0,end:t},[i]=(await Ku(r,1,aa(n,e))).found;return[i?.offset??-1,\
+o.records[0]?.offset??o.next??t+1]}}function xp(e){let t=e.filter($r),n=(o,{\
 offset:r,key:i,keyBytes:a})=>r<o.offset&&i===o.key&&a===o.keyBytes;return e.\
-filter(o=>!t.some(r=>n(r,o)))}var Ju=({endOffset:e=0},t=1/0)=>Math.min(t,e);\
-function Qu(e,t,n){let o=Number(/^before:(\\d+)$/.exec(t)?.[1]);return async\
- r=>{if(Number.isNaN(o))return Xo(r,e,{from:t,key:n,limit:Iu});let i=async u\
-=>Xo(r,e,{from:Math.max(0,o-u),key:n,limit:u}),a=n===""?ia(r,e):void 0,l=Mat\
-h.max(1,Math.min(Iu,o-e.startOffset));return Er({read:i,further:a,end:o},l)}\
-}function zu(e,t){return async(n,o)=>{let i={read:async f=>Xo(n,e,t===""?{fr\
-om:-f}:{key:t,last:f}),further:t===""?ia(n,e):void 0};if(o?.next==null)retur\
-n Er(i,Ar);let a={from:o.next,key:t,limit:Ar},l=await Xo(n,e,a).catch(f=>{if\
+filter(o=>!t.some(r=>n(r,o)))}var Yu=({endOffset:e=0},t=1/0)=>Math.min(t,e);\
+function Zu(e,t,n){let o=Number(/^before:(\\d+)$/.exec(t)?.[1]);return async\
+ r=>{if(Number.isNaN(o))return rr(r,e,{from:t,key:n,limit:Gu});let i=async u\
+=>rr(r,e,{from:Math.max(0,o-u),key:n,limit:u}),a=n===""?aa(r,e):void 0,l=Mat\
+h.max(1,Math.min(Gu,o-e.startOffset));return Vr({read:i,further:a,end:o},l)}\
+}function Xu(e,t){return async(n,o)=>{let i={read:async f=>rr(n,e,t===""?{fr\
+om:-f}:{key:t,last:f}),further:t===""?aa(n,e):void 0};if(o?.next==null)retur\
+n Vr(i,Er);let a={from:o.next,key:t,limit:Er},l=await rr(n,e,a).catch(f=>{if\
 (!(f instanceof St&&f.code==="offset-trimmed"))throw f});if(l===void 0)retur\
-n Er(i,Ar);if((l.next??0)<Ju(l))return Er(i,l.records.length||Ar);let u=mp([\
-...o.records,...l.records]);return{...l,records:u.slice(-Ar)}}}var pp=60,gp=\
-1e4,hp=2e4,Wu=new Et(void 0);document.addEventListener("visibilitychange",()\
-=>{document.hidden||vo()});function vo(){Wu.set(void 0)}var Fr=class{bytes=0\
-;#t;constructor(t){this.#t=t}async blob(t,n={}){let o=await it(t,{...n,signa\
-l:this.#t});return this.bytes+=o.size,o}async text(t,n){return(await this.bl\
-ob(t,n)).text()}async json(t,n){return Te(await this.text(t,n))}async list(t\
-,n={}){let o=[],r;do{let i=await this.json(A(t,{...n,after:r}));o.push(...i[\
-t.at(-1)??""]??[]),r=i.next??void 0}while(r!==void 0);return o}};function J(\
-e,t,n={}){let[,o]=re({}),r=ze({key:e,polled:{}});r.current.key!==e&&(r.curre\
-nt={key:e,polled:{}});let i=r.current;return Ze(()=>{if(n.isPaused!==!0)retu\
-rn yp(t,n,i.polled,a=>{i.polled=a,o({})})},[i,n.isPaused]),n.isPaused===!0?{\
-...i.polled,isPaused:!0}:i.polled}function yp(e,{everyMs:t=2e3,everyMsMax:n=\
-3e4,weight:o=1,hasRates:r=!1},i,a){let l,u,[f,d]=[0,0],p=()=>{l?.cancel(),u?\
-.abort()},y=async()=>{p();let{signal:x}=u=new AbortController,R=new Fr(x),C=\
-await e(R,i.value).then(ne=>({value:ne,atMs:Ue.wallNow()}),ne=>({...i,proble\
-m:ht(ne)}));if(x.aborted)return;a(i=C),f=C.problem===void 0?0:f+1,d+=1;let L\
-=Math.min(n,o*R.bytes/pp),_=r&&d===1?0:L,j=f>0?Math.min(gp,500*2**f):t,N=Mat\
-h.max(j,_,document.hidden?hp:0);N<1/0&&(l=Ue.setTimer(N,()=>{y()}))};y();let\
- b=Wu.listen(()=>{y()});return()=>{b(),p()}}function Ds({id:e,name:t},n){let\
- o=n.filter(a=>a.name===t&&a.id!==e);if(o.length===0)return t;let r=n.find(a\
-=>a.id===e)?.rpcAddr,i=r!==void 0&&o.every(({rpcAddr:a})=>a!==r);return\`\${\
-t} (\${i?r:e})\`}function js(e){let{leader:t,members:n,node:o,quorum:r,readO\
-nly:i}=e,a=y=>Ds(y,n),l=n.filter(({alive:y})=>!y);if(t===null)return{tone:"b\
-ad",title:r?"No leader":"No leader, no quorum",text:"Writes are refused unti\
-l a leader is elected. Reads from this node still work."};if(!r)return{tone:\
-"bad",title:"No quorum",text:"Too few voters can be reached. Writes are refu\
-sed, and reads still work."};if(i)return{tone:"bad",title:"Read-only",text:\`\
-\${a(t)} leads, but refuses writes because its disk is almost full.\`};if(e.\
-source==="local"&&t.id!==o.id)return{tone:"warn",title:"The leader doesn't a\
-nswer",text:\`\${a(o)} gets no answer from \${a(t)}, and shows its own view.\
-\`};let u=\`\${a(t)} leads\`;if(l.length>0){let y=l.map(a).join(", "),b=\`\$\
-{u}. The others form a quorum, but these can't be reached: \${y}.\`;return{t\
-one:"warn",title:\`\${l.length} of \${n.length} unreachable\`,text:b}}let f=\
-n.filter(({fitness:y="fit"})=>y!=="fit");if(f.length>0){let y=\`\${u}. Not f\
-it to lead: \${f.map(a).join(", ")}.\`;return{tone:"warn",title:\`\${f.lengt\
-h} of \${n.length} unfit\`,text:y}}let d=\`, and all \${n.length} members ar\
-e reachable\`;return{tone:"good",title:"Healthy",text:\`\${u}\${n.length===1\
-?" and is the only member":d}.\`}}function Bu(e,t){return/^(?:[A-Za-z0-9._-]\
-{1,253}|\\[[0-9A-Fa-f:.]{2,45}\\]):\\d{1,5}$/.test(e)?\`\${t.protocol}//\${e\
-}/#/cluster\`:void 0}var aa={newMax:500,againMax:25,atOnce:4};async function\
- Gu(e,t,n=new Map){let o=new Map(e.map(l=>[l.id,l])),r=new Map([...n].filter\
-(([l])=>o.has(l))),i=[...e.filter(({id:l})=>!r.has(l)).slice(0,aa.newMax),..\
-.[...r.keys()].slice(0,aa.againMax).flatMap(l=>o.get(l)??[])],a=async l=>{le\
-t u=await t(l);r.delete(l.id),r.set(l.id,u)};for(;i.length>0;)await Promise.\
-all(i.splice(0,aa.atOnce).map(a));return r}var bp=Symbol.for("pv"),vp=0;func\
-tion s(e,t,n,o,r,i){t||(t={});var a,l,u=t;if("ref"in u&&typeof e!="function"\
-)for(l in u={},t)l=="ref"?a=t[l]:u[l]=t[l];var f={type:e,props:u,key:n,ref:a\
-,__k:null,__:null,__b:0,__e:null,__c:null,constructor:bp,__v:--vp,__i:-1,__u\
-:0};return(r||i)&&(f.__source=r,f.__self=i),ke.vnode&&ke.vnode(f),f}function\
- Gn({value:e,problem:t,isPaused:n}){return e===void 0&&t===void 0&&n!==!0}fu\
-nction tr(){return s("span",{class:"pending",hidden:!0})}var $s=new Et(new M\
-ap);function fn({children:e}){let t=Bo(),n=$s.value;return Ze(()=>$s.set(n.s\
-et(t,e))),Ze(()=>()=>{n.delete(t),$s.set(n)},[]),null}function Ku(){return s\
-("div",{id:"tray",children:[...On($s)].map(([e,t])=>s("div",{children:t},e))\
-})}var nr=new Et(void 0),Kn=new Et(void 0);Z.listen(()=>{nr.set(void 0),Kn.s\
-et(void 0)});var Uu="Your permissions are still loading.",Yu="The node hasn'\
-t reported your permissions yet.",wp={not_applied:"Nothing was changed.",unk\
-nown:"The change may have been made."};function vt(e,t="write"){let n=A(e===\
-void 0?["dashboard","rights"]:["logs",e,"rights"]),{value:o,problem:r}=J(n,a\
-sync i=>i.json(n),{everyMs:3e4});return o===void 0?r===void 0?Uu:Yu:o[t==="w\
-rite"?"reason":"adminReason"]??void 0}function or({reason:e}){return e===Uu?\
-s(tr,{}):e===void 0||e===Yu?null:s("p",{class:"notice plain",children:[s("st\
-rong",{children:"You can't change anything here."})," ",e]})}function la({de\
-tail:e}){return e>1}function we(e){let{refusal:t}=e,[n,o]=re(!1),r=async()=>\
-{t!==void 0&&Kn.set({tone:"bad",text:t}),!(t!==void 0||n)&&(Kn.set(void 0),"\
-form"in e?nr.set(e.form):e.question?nr.set({...e.question,change:e.change}):\
-(o(!0),Kn.set(await Zu(e.change)),o(!1)))};return s("button",{type:"button",\
-class:e.isDangerous?"danger":e.isPrimary?"primary":void 0,"aria-label":e.lab\
-el,"aria-disabled":t!==void 0||n,title:t,onClick:i=>la(i)||void r(),onKeyDow\
-n:i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),children:e.children})}asy\
-nc function As(e){let t=new AbortController,n=Z.listen(()=>t.abort());try{le\
-t o=await e(new Fr(t.signal));t.signal.aborted||Ke(o)}catch(o){t.signal.abor\
-ted||Kn.set({tone:"bad",text:ht(o).message})}finally{n()}}async function Zu(\
-e){try{return{tone:"good",text:await e()}}catch(t){let{message:n,outcome:o}=\
-ht(t);return{tone:"bad",text:\`\${n} \${wp[o??""]??""}\`}}finally{vo()}}func\
-tion Xu(){let e=On(nr),t=On(Kn);return s(M,{children:[e&&s(_p,{shown:e}),s("\
-div",{id:"result",role:"status",children:t&&s("p",{class:\`notice \${t.tone}\
-\`,children:[s("span",{children:S(t.text,500)}),s("button",{type:"button",on\
-Click:()=>Kn.set(void 0),children:"Dismiss"})]})})]})}function _p({shown:e})\
-{let t=ze(null),[n,o]=re(""),[r,i]=re(void 0);Pn(()=>t.current?.showModal(),\
-[]);let a="change"in e?e.name:void 0,l=r!=="busy"&&(a===void 0||n.trim()===a\
-),u=()=>{t.current?.close(),nr.value===e&&nr.set(void 0)},f=async d=>{i("bus\
-y"),"change"in e&&u();let p=await Zu("change"in e?e.change:async()=>e.submit\
-(d));if(p.tone==="bad"&&t.current?.open===!0){i(p);return}u(),Kn.set(p)};ret\
-urn s("dialog",{ref:t,"aria-labelledby":"question",onClose:u,children:s("for\
-m",{autocomplete:"off",onSubmit:d=>{d.preventDefault(),l&&f(d.currentTarget)\
-},children:[s("h2",{id:"question",children:e.title}),e.body,a!==void 0&&s(xp\
-,{name:a,onType:o}),typeof r=="object"&&s("p",{class:"notice bad",role:"aler\
-t",children:S(r.text,500)}),s("div",{class:"row end",children:[s("button",{t\
-ype:"button",onClick:u,children:"Cancel"}),s("button",{type:"submit",class:"\
-change"in e?"primary danger":"primary","aria-disabled":!l,children:e.verb})]\
-})]})})}function xp(e){return s("label",{children:[s("span",{children:["Type\
- ",s("code",{children:S(e.name)})," to confirm"]}),s("input",{type:"text",sp\
-ellcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t.currentTarget.value)}\
-)]})}function Je(e){return s("div",{class:"heading",children:[s("div",{child\
-ren:[e.above&&s("nav",{class:"crumbs","aria-label":"Breadcrumb",children:e.a\
-bove.map(([t,n])=>s("a",{href:n,children:S(t)}))}),s("div",{class:"row",chil\
-dren:[s("h1",{children:S(e.title)}),e.beside]})]}),s("div",{class:"row",chil\
-dren:e.children})]})}function te(e){let t=Bo();return s("section",{class:"ca\
-rd",id:e.id,"aria-labelledby":t,children:[s("div",{class:"card-head",childre\
-n:[s("h2",{id:t,children:e.title}),e.tools&&s("div",{class:"row",children:e.\
-tools})]}),e.children]})}function Ce(e){return s("dl",{class:e.as,children:e\
-.facts.map(([t,n,o])=>s("div",{children:[s("dt",{children:t}),s("dd",{class:\
-o||void 0,children:n})]}))})}function Le({tone:e="plain",children:t}){return\
- s("span",{class:\`chip \${e}\`,children:t})}function on({of:e}){let t=e.len\
-gth>0?e:[{tone:"good",text:"OK"}];return s("span",{class:"chips",children:t.\
-map(({tone:n,text:o})=>s(Le,{tone:n,children:o}))})}function rr(e){let{lag:t\
-,deleted:n=0}=e;return s(M,{children:[ge(t,k),n>0&&s("small",{children:[s("b\
-r",{}),"+ ",k(n)," deleted"]})]})}function Un(e){let{path:t,query:n}=Z.value\
-;return s("nav",{class:"tabs","aria-label":"Parts of this page",children:e.t\
-abs.map(([o,r,i],a)=>s("a",{href:H(t,{...e.kept,tab:a===0?"":o,append:n.appe\
-nd}),"aria-current":o===e.current?"page":void 0,children:[r," ",i!==void 0&&\
-s("span",{class:"count",children:i})]}))})}function ye({to:e,children:t}){re\
-turn e===!1?s("a",{class:"button",role:"link",tabIndex:0,"aria-disabled":"tr\
-ue",children:t}):s("a",{class:"button",href:e,children:t})}function B(e){let\
-{problem:t,value:n}=e.of;if(t===void 0)return Gn(e.of)?s(tr,{}):null;if(t.co\
-de==="no-answer"&&n!==void 0)return null;let o=s("p",{class:"notice warn",ro\
-le:"status",children:[s("strong",{children:["Can't ",n===void 0?"show":"upda\
-te"," ",e.what,"."]})," ",S(t.message,500)]});return n===void 0?o:s(fn,{chil\
-dren:o})}function wt({at:e}){return s("time",{dateTime:e,title:e,children:Tt\
-(Date.parse(e))})}function sr(e){let[t,n]=re(""),o=ze(-1/0);return Ze(()=>{l\
-et r=Math.max(0,o.current+e.everyMs-Ue.now()),i=Ue.setTimer(r,()=>{e.text!==\
-""&&(o.current=Ue.now()),n(e.text)});return()=>i.cancel()},[e.text]),s("p",{\
-class:"hidden","aria-live":"polite",children:t})}function fe(e,t){let n=new \
-FormData(e).get(t);return typeof n=="string"?n:""}var ua=50,kp=new Intl.Coll\
-ator("en",{numeric:!0});function We(e){let{title:t,columns:n,rows:o,idOf:r,h\
-ead:i=ec}=e;return o===void 0&&e.hasFailed===!0?null:o?.length?s("table",{"a\
-ria-label":t,children:[s("thead",{children:s("tr",{children:n.map(i)})}),s("\
-tbody",{children:o.map(a=>s("tr",{class:r(a)===e.chosenId?"chosen":void 0,ch\
-ildren:n.map(({title:l,cell:u,kind:f},d)=>d===0?s("th",{scope:"row",class:f,\
-children:u(a)}):s("td",{class:f,"data-title":l,children:u(a)}))},r(a)))})]})\
-:s("p",{class:"empty",children:o===void 0?"Loading\\u2026":e.empty})}functio\
-n ec({title:e,kind:t}){return s("th",{scope:"col",class:t,children:e})}funct\
-ion _t(e){let{title:t,columns:n,rows:o,textOf:r}=e,{search:i="",sort:a=e.ord\
-er}=Z.value.query,l=Jt(()=>{let d=i.trim().toLowerCase(),p=o?.filter(y=>r(y)\
-.toLowerCase().includes(d));return p&&Sp(p,n,a)},[o,i,a]),u=l&&Ir(l),f=s(M,{\
-children:[s("input",{type:"search",placeholder:"Filter","aria-label":\`Filte\
-r \${t.toLowerCase()}\`,value:i,onInput:d=>Ke(W({search:d.currentTarget.valu\
-e,page:""}),"replace")}),e.tools]});return s(te,{title:t,tools:f,children:[s\
-(We,{...e,rows:u?.rows,empty:o?.length===0?e.empty:"Nothing matches the filt\
-er.",head:d=>Pp(d,a)}),u?.foot]})}function Ir(e){let t=Math.ceil(e.length/ua\
-),n=Math.max(1,Math.min(Wt(Z.value.query.page??"")??1,t)),o=t>1&&s("div",{cl\
-ass:"card-foot",children:[s("span",{class:"note",children:["Page ",k(n)," of\
- ",k(t)]}),s(ye,{to:n>1&&W({page:n-1}),children:"Previous"}),s(ye,{to:n<t&&W\
-({page:n+1}),children:"Next"})]});return{rows:e.slice((n-1)*ua,n*ua),foot:o}\
-}function Sp(e,t,n){let{rank:o=()=>0}=t.find(({title:a})=>a===n.replace(/^-/\
-,""))??{},r=n.startsWith("-")?-1:1,i=(a,l)=>typeof a=="string"?kp.compare(a,\
-String(l)):Number(l)-a;return e.map(a=>({row:a,place:o(a)})).sort((a,l)=>r*i\
-(a.place,l.place)).map(({row:a})=>a)}function Pp(e,t){let{title:n,kind:o,ran\
-k:r}=e;if(r===void 0)return ec(e);let a=t===n==(n==="Name")?"ascending":"des\
-cending",l=t===n||t===\`-\${n}\`;return s("th",{scope:"col",class:\`sorts \$\
-{o??""}\`,"aria-sort":l?a:void 0,children:s("a",{href:W({sort:t===n?\`-\${n}\
-\`:n,page:""}),children:n})})}var Lt={logs:2,cursors:2,queues:3,topics:3,det\
-ails:3,floors:3,formatEntries:3,cursorTerms:3,separateProducers:3,describedB\
-ackups:3,groups:4,schedules:4,holes:4,wipes:4,bucket:4,compression:4,newerQu\
-eues:4,producerDigests:4,statedFormat:4,uniqueSchedules:5,jobOutcomes:5,prov\
-isionalQueues:5,notedJobs:5,bucketNotes:5,losses:5,atomicAppends:5,recoverie\
-s:6,jobOptions:6,chainedAppends:7,newerGroupsRefused:7,queueEvents:7,keyPage\
-s:8,wideKeys:9};var qr=1440*60*1e3,En={since:3,format:Lt.queues},Es={since:4\
-,format:Lt.newerQueues},ir={attempts:{kind:"count",range:{minimum:1,maximum:\
-1e3},default:5,...En,flag:{name:"attempts",help:"maximum attempts per job"},\
-title:"Attempts"},backoffMs:{kind:"duration",range:{minimum:0,maximum:qr},de\
-fault:1e3,...En,flag:{name:"backoff",help:"initial retry delay, such as 1s"}\
-,title:"Initial backoff"},backoffMsMax:{kind:"duration",range:{minimum:0,max\
-imum:qr},default:6e5,...En,flag:{name:"backoff-max",help:"maximum retry dela\
-y, such as 10m"},title:"Maximum backoff"},leaseMs:{kind:"duration",range:{mi\
-nimum:100,maximum:36e5},default:1e4,...En,flag:{name:"lease",help:"how long \
-an unresponsive worker keeps a job"},title:"Lease"},deadMs:{kind:"duration",\
-range:{minimum:1,maximum:36500*qr},default:14*qr,...En,flag:{name:"keep-dead\
-",help:"retention of dead jobs, such as 14d"},title:"Dead job retention"},or\
-der:{kind:"choice",choices:{key:"by key",none:"none"},default:"key",...En,fl\
-ag:{name:"order",help:"key or none"},title:"Order"},paused:{kind:"switch",de\
-fault:!1,...En},activeMax:{kind:"limit",range:{minimum:0,maximum:1e6},defaul\
-t:0,...Es,flag:{name:"active-max",help:"global concurrency; 0 is no limit"},\
-title:"Concurrency limit"},startsMax:{kind:"limit",range:{minimum:0,maximum:\
-1e9},default:0,...Es,flag:{name:"starts-max",help:"rate limit, in jobs per p\
-eriod; 0 is no limit"},title:"Rate limit"},startsPerMs:{kind:"duration",rang\
-e:{minimum:1,maximum:qr},default:1e3,...Es,flag:{name:"starts-per",help:"the\
- period of --starts-max, such as 1s"},title:"Rate limit window"},only:{kind:\
-"choice",choices:{all:"all",newest:"only the newest"},default:"all",...Es,fl\
-ag:{name:"only",help:"all, or newest job of a key"},title:"Jobs run per key"\
-},priorities:{kind:"switch",default:!1,since:6,format:Lt.jobOptions,flag:{na\
-me:"priorities",help:"start urgent jobs first"},title:"Priorities"},events:{\
-kind:"log",default:null,since:7,format:Lt.queueEvents,flag:{name:"events",he\
-lp:"log for events; --no-events: none"}}},Cp=Object.keys(ir);function ca(...\
-e){let t=new Set([...e,...Cp]);return Array.from(t,n=>({name:n,...ir[n]}))}f\
-unction tc(e){let t=ca().filter(e);return Object.fromEntries(t.map(n=>[n.nam\
-e,n.default]))}var nc=tc(e=>e.format===En.format),da=tc(e=>e.format>En.forma\
-t);var oc="proglog-scheduled-at",rc={minimum:100,maximum:316224e5};var Hr=Ob\
-ject.entries({days:864e5,h:36e5,min:6e4,s:1e3,ms:1}),Mp=Object.entries({GiB:\
-2**30,MiB:2**20,KiB:2**10,B:1}),fa=[[!1,"off"],[!0,"on"]],sc={range:{minimum\
-:0,maximum:31536e7},units:Hr},ic={range:{minimum:1e3,maximum:31536e7},units:\
-Hr},ac={range:{minimum:2**20,maximum:2**50},units:Mp},pa=[{name:"retentionMs\
-",title:"Retention by age",...ic,hasNoLimit:!0},{name:"retentionBytes",title\
-:"Retention by size",...ac,hasNoLimit:!0},{name:"keys",title:"Index by key",\
-choices:fa},{name:"compact",title:"Compaction",choices:fa},{name:"compactAft\
-erMs",title:"Compact after",...sc},{name:"tombstoneMs",title:"Tombstone rete\
-ntion",...sc},{name:"localMs",title:"Local retention by age",...ic,hasNoLimi\
-t:!0},{name:"localBytes",title:"Local retention by size",...ac,hasNoLimit:!0\
-}];function Rp(e){let{name:t,title:n,kind:o}=e;if(!("range"in e))return{name\
-:t,title:n,choices:e.kind==="choice"?Object.entries(e.choices):fa};let{range\
-:r}=e;return{name:t,title:n,range:r,hasNoLimit:o==="limit",...o==="duration"\
-&&{units:Hr}}}var ga=ca("attempts","leaseMs").flatMap(({title:e,...t})=>e===\
-void 0?[]:[Rp({...t,title:e})]).sort((e,t)=>+("choices"in e)-+("choices"in t\
-)),ha=[{name:"everyMs",title:"Every",range:rc,units:Hr}];function ya(e,t=[])\
-{return t.find(([,n])=>e%n===0)??["",1]}function mn(e){return ma(e,Hr)}funct\
-ion ma(e,t){let[n,o]=ya(e,e===0?[]:t);return\`\${k(e/o)} \${e===o?n.replace(\
-"days","day"):n}\`.trim()}function lc(e,t,n){let o={};for(let r of e){let{na\
-me:i}=r,a=n(i).trim(),l="choices"in r?r.choices.find(([f])=>String(f)===a)?.\
-[0]:Number(a)*Number(n(\`\${i}-unit\`)||1);if(a===""||l===void 0||l===t[i])c\
-ontinue;let u="range"in r?Np(r,Number(l)):void 0;if(u!==void 0)return u;o[i]\
-=typeof l=="number"?Math.round(l):l}return o}function Np(e,t){let{title:n,ra\
-nge:o,units:r,hasNoLimit:i=!1}=e;if((r!==void 0||Number.isInteger(t))&&t>=o.\
-minimum&&t<=o.maximum||t===0&&i)return;let l=\`from \${ma(o.minimum,r)} to \$\
-{ma(o.maximum,r)}\`;return\`\${n} must be \${i&&o.minimum>0?"0, or ":""}\${l\
-}.\`}function Yn({fields:e,values:t}){return s("div",{class:"settings",child\
-ren:e.map(n=>s(Tp,{field:n,value:t[n.name]}))})}function Tp(e){let{field:t,v\
-alue:n}=e,o=Bo();return s("div",{children:[s("label",{for:o,children:t.title\
-}),"choices"in t?s("select",{id:o,name:t.name,children:t.choices.map(([r,i])\
-=>s("option",{value:String(r),selected:r===n,children:i}))}):s(Lp,{id:o,fiel\
-d:t,value:typeof n=="number"?n:void 0})]})}function Lp(e){let{id:t,field:n,v\
-alue:o}=e,{name:r,title:i,units:a,hasNoLimit:l=!1}=n,[,u]=ya(o??0,a);return \
-s(M,{children:[s("div",{class:"quantity",children:[s("input",{id:t,name:r,ty\
-pe:"number",min:0,step:a?"any":1,required:o!==void 0,placeholder:o===void 0?\
-"default":"",defaultValue:o===void 0?"":String(o/u),"aria-describedby":l?\`\$\
-{t}-note\`:void 0}),a&&s("select",{name:\`\${r}-unit\`,"aria-label":\`\${i}:\
- unit\`,children:a.map(([f,d])=>s("option",{value:d,selected:d===u,children:\
-f}))})]}),l&&s("span",{class:"note",id:\`\${t}-note\`,children:"0 is no limi\
-t"})]})}function Zn(e){return new St({code:"invalid-request",detail:e,outcom\
-e:null})}function Xn(e,{fields:t,values:n}){let o=lc(t,n,r=>fe(e,r));if(type\
-of o=="string")throw Zn(o);return o}function ar(e){return s("label",{childre\
-n:[e.title,s("input",{name:e.name,type:"text",required:!0,spellcheck:!1,auto\
-capitalize:"off"})]})}function Vn(e,t){let n=fe(e,t).trim();if(/^\\.{0,2}$/.\
-test(n))throw Zn("A name can't be empty, or one or two dots.");return n}var \
-Vs={spellcheck:!1,autocapitalize:"off"},dc={message:btoa("{}"),json:!0,heade\
-rs:{}};function fc({log:e,refusal:t}){return s(we,{form:{title:"Create a sch\
-edule",body:s(M,{children:[s(ar,{title:"Name",name:"name"}),s(gc,{cron:""}),\
-s(hc,{content:dc,recordKey:""})]}),verb:"Create",submit:async r=>{let i=Vn(r\
-,"name");if(await ba(e,i))throw Zn(\`The schedule \${i} already exists.\`);r\
-eturn\`Created the schedule \${i}. \${await pc(e,r,{name:i,key:i})}\`}},refu\
-sal:t,children:"Create a schedule"})}function mc(e){let{log:t,refusal:n,sche\
-dule:o}=e,{name:r,cron:i,timeZone:a,everyMs:l}=o,u=async p=>{let y=await ba(\
-t,r);if(y===void 0)throw Zn(\`The schedule \${r} was deleted.\`);return\`Cha\
-nged the schedule \${r}. \${await pc(t,p,y)}\`},f=s(M,{children:[s(gc,{cron:\
-i,timeZone:a,everyMs:l}),s(Op,{log:t,name:r}),s("p",{class:"note",children:"\
-A program that declares it at startup will change it back."})]}),d=\`Change \
-the schedule \${S(r)}\`;return s(we,{form:{title:d,body:f,verb:"Save",submit\
-:u},refusal:n,label:\`Change \${S(r)}\`,children:"Change"})}async function b\
-a(e,t){let n=A(["logs",e.name,"schedules"],{logId:e.id,schedule:t}),o=await \
-it(n).catch(yo),[r]=Te(await o.text()).schedules;if(r===void 0||r.content!==\
-void 0)return r;throw Zn("A member runs a release that is too old for this. \
-Upgrade it first.")}async function pc(e,t,{name:n,key:o,content:r=dc}){let i\
-=fe(t,"kind")==="cron"?{cron:fe(t,"cron").trim(),timeZone:fe(t,"timeZone").t\
-rim()}:Xn(t,{fields:ha,values:{}}),a=uc(t,"value"),l=uc(t,"key"),u=fe(t,"as"\
-),f=JSON.stringify({...i,...r,...a!==void 0&&{message:yc(a)},...u!==""&&{jso\
-n:u==="json"},key:l===""?n:l??o,encoding:"base64",logId:e.id}),d=A(["logs",e\
-.name,"schedules",n]),p=await Ye(d,{method:"PUT",body:f});return\`Its next r\
-un is at \${Tt(Te(await p.text()).nextMs)}.\`}function uc(e,t){return e.quer\
-ySelector(\`[name=\${t}][data-edited]\`)?.value}function cc({currentTarget:e\
-}){e.setAttribute("data-edited","")}function gc({cron:e,timeZone:t=zt,everyM\
-s:n=36e5}){let[o,r]=re(e===void 0?"interval":"cron");return s(M,{children:[s\
-("label",{children:["Runs",s("select",{name:"kind",value:o,onChange:i=>r(i.c\
-urrentTarget.value),children:[s("option",{value:"cron",children:"by a cron r\
-ule"}),s("option",{value:"interval",children:"at an interval"})]})]}),o==="c\
-ron"?s("div",{class:"settings",children:[s("label",{children:["Cron rule",s(\
-"input",{name:"cron",...Vs,required:!0,placeholder:"0 9 * * 1-5",defaultValu\
-e:e})]}),s("label",{children:["Time zone",s("input",{name:"timeZone",...Vs,r\
-equired:!0,defaultValue:t})]})]}):s(Yn,{fields:ha,values:{everyMs:n}})]})}fu\
-nction Op({log:e,name:t}){let n=J(t,async()=>ba(e,t),{everyMs:1/0}),{content\
-:o,key:r=""}=n.value??{};return o===void 0?s(B,{of:n,what:"its record"}):s(h\
-c,{content:o,recordKey:r})}function hc(e){let t=Dp(e.content.message),[n,o]=\
-re(e.content.json?"json":"text");return s(M,{children:[s("div",{class:"setti\
-ngs",children:[s("label",{children:["Key",s("input",{name:"key",...Vs,placeh\
-older:"the schedule's name",defaultValue:e.recordKey,onInput:cc})]}),s("labe\
-l",{children:["Store the value as",s("select",{name:"as",value:n,onChange:r=\
->o(r.currentTarget.value),children:[s("option",{value:"json",children:"JSON"\
-}),s("option",{value:"text",children:"text"})]})]})]}),s("label",{children:[\
-"Value",s("textarea",{name:"value",...Vs,rows:3,placeholder:t===void 0?"Bina\
-ry value, kept unless you type here":"",defaultValue:t,onInput:cc})]})]})}fu\
-nction yc(e){return btoa(Array.from(new TextEncoder().encode(e),t=>String.fr\
-omCharCode(t)).join(""))}function Dp(e){let t=new TextDecoder().decode(Uint8\
-Array.from(atob(e),n=>n.charCodeAt(0)));return yc(t)===e?t:void 0}var jp=50,\
-bc=30,va=[{title:"Rule",kind:"wide",cell:e=>s(Ap,{...e})},{title:"Next run",\
-kind:"long",cell:({nextMs:e})=>vc(e),rank:({nextMs:e})=>-e},{title:"Last run\
-",kind:"long",cell:({lastMs:e})=>vc(e)},{title:"Last record",kind:"number",c\
-ell:({log:e,lastOffset:t})=>t===null?"\\u2013":s("a",{href:H(["logs",e],{fro\
-m:t,record:t}),children:k(t)})}];function Fs(e){let{log:t}=e,{from:n}=Z.valu\
-e.query,o={logId:t.id,after:n,limit:jp},r=A(["logs",t.name,"schedules"],o),i\
-=J(r,async u=>u.json(r)),a=[{title:"Name",cell:u=>s($p,{...u})},...va,{title\
-:"Actions",kind:"actions",cell:u=>s(M,{children:[s(wa,{...e,name:u.name}),s(\
-mc,{...e,schedule:u}),s(Ep,{...e,name:u.name})]})}],l=i.value?.next??void 0;\
-return s(te,{id:"schedules",title:"Schedules",tools:s(fc,{...e}),children:[s\
-(B,{of:i,what:"the schedules"}),s(We,{title:"Schedules",columns:a,rows:i.val\
-ue?.schedules,hasFailed:i.problem!==void 0,idOf:({name:u})=>u,empty:\`This l\
-og has no \${n===void 0?"":"more "}schedules.\`}),(n!==void 0||l!==void 0)&&\
-s("div",{class:"card-foot",children:[s(ye,{to:n!==void 0&&W({from:""}),child\
-ren:"First"}),s(ye,{to:l!==void 0&&W({from:l}),children:"Next"})]})]})}funct\
-ion vc(e){return e===null?"\\u2013":s(wt,{at:new Date(e).toISOString()})}fun\
-ction $p({name:e,key:t}){let n=S(t,bc)+(t.length>bc?"\\u2026":"");return s(M\
-,{children:[S(e)," ",t!==e&&s("span",{class:"sub",children:["key ",n]})]})}f\
-unction Ap({cron:e,timeZone:t="UTC",everyMs:n=0}){return e===void 0?s(M,{chi\
-ldren:["every ",mn(n)]}):s(M,{children:[s("code",{children:S(e,200)})," ",s(\
-"span",{class:"sub",children:S(t)})]})}function wa({log:e,refusal:t,name:n})\
-{let o=ze(void 0);return s(we,{change:async()=>{let i=JSON.stringify({logId:\
-e.id,idempotencyKey:o.current??=Ms.uuid()}),a=A(["logs",e.name,"schedules",n\
-,"run"]),l=await it(a,{method:"POST",body:i}),{offset:u}=Te(await l.text());\
-return o.current=void 0,\`Appended a run of \${n} at offset \${k(u)}. The sc\
-hedule is unchanged.\`},refusal:t,label:\`Run now: \${S(n)}\`,children:"Run \
-now"})}function Ep({log:e,refusal:t,name:n}){let o=S(n),r=async()=>{let a=A(\
-["logs",e.name,"schedules",n],{logId:e.id});return await Ye(a,{method:"DELET\
-E"}),\`Deleted the schedule \${o}.\`},i=s("p",{children:"Its records stay in\
- the log. A program that declares it at startup will create it again."});ret\
-urn s(we,{change:r,refusal:t,label:\`Delete \${o}\`,question:{title:\`Delete\
- the schedule \${o}?\`,body:i,verb:"Delete"},isDangerous:!0,children:"Delete\
-"})}var wc=1e3,_c=e=>H(["logs",e],{tab:"schedules"}),Vp=[{title:"Name",cell:\
-({log:e,name:t})=>s(M,{children:[s("a",{href:_c(e),children:S(t)}),s("span",\
-{class:"sub",children:S(e)})]}),rank:({name:e})=>e},...va,{title:"Actions",k\
-ind:"actions",cell:e=>s(Ip,{row:e})}],Fp=async(e,t)=>{let n=await e.list(["l\
-ogs"]);return{logs:n,survey:await Gu(n,async({name:r,id:i})=>{let a=A(["logs\
-",r,"schedules"],{logId:i,limit:wc});return e.json(a).catch(l=>{if(!["unknow\
-n-log","permission-denied"].includes(ht(l).code))throw l;return{schedules:[]\
-,next:null}})},t?.survey)}};function xc(){let e=J("schedules",Fp,{everyMs:5e\
-3}),{logs:t=[],survey:n}=e.value??{},o=Jt(()=>n&&t.flatMap(r=>n.get(r.id)?.s\
-chedules.map(i=>({...i,owner:r}))??[]),[n]);return s(M,{children:[s(Je,{titl\
-e:"Schedules"}),s(B,{of:e,what:"the schedules"}),n&&n.size<t.length&&s("p",{\
-class:"notice plain",children:[s("strong",{children:"Still looking."})," So \
-far, the list covers ",k(n.size)," of"," ",k(t.length)," logs."]}),t.filter(\
-({id:r})=>n?.get(r)?.next!=null).map(({name:r})=>s("p",{class:"notice plain"\
-,children:["The log ",s("a",{href:_c(r),children:S(r)})," has more than the"\
-," ",k(wc)," schedules in this list."]})),s(_t,{title:"All schedules",column\
-s:Vp,rows:o,hasFailed:e.problem!==void 0,idOf:({owner:r,name:i})=>\`\${r.id}\
-/\${i}\`,textOf:({log:r,name:i})=>\`\${r}/\${i}\`,order:"Name",empty:"There \
-are no schedules. You can create one on the page of a log."})]})}function Ip\
-({row:{owner:e,name:t}}){return s(wa,{log:e,name:t,refusal:vt(e.name)})}var \
-qp={error:"bad",warning:"warn",info:"plain"};function Jr(e=!1){let t="cluste\
-r/explain";return J(t,async o=>o.json(t),{everyMs:1e4,isPaused:e}).value}fun\
-ction kc({codes:e}){let t=Jr()?.findings??[];return s(Qr,{findings:t.filter(\
-({code:n})=>e.includes(n))})}function Qr({findings:e}){return e.length===0?n\
-ull:s(te,{id:"findings",title:"Findings",children:s("ul",{class:"card-body",\
-children:e.map(({code:t,severity:n,detail:o,action:r})=>s("li",{children:[s(\
-Le,{tone:qp[n],children:t})," ",S(o),s("span",{class:"sub",children:S(r)})]}\
-))})})}function Sc(e){return e?.findings.filter(({code:t})=>/^(bucket|backup\
-|local)-/.test(t))??[]}function Pc(){let[e,t]=re(!1),n=Jr(e),o=Sc(n),r=n!==v\
-oid 0&&!n.bucket&&o.length===0;return Ze(()=>t(r),[r]),s(M,{children:[o.some\
-(({severity:i})=>i!=="info")&&s(fn,{children:s("p",{class:"notice warn",chil\
-dren:[s("strong",{children:"The bucket needs attention."})," See the finding\
-s at the end of this page."]})}),s(Qr,{findings:o})]})}function Cc({of:e}){i\
-f(e?.bucket===void 0)return null;let{address:t,backupLagMs:n,pendingBytes:o,\
-verifiedAt:r}=e.bucket,i=Sc(e).find(({severity:f})=>f!=="info"),a=e.findings\
-.some(({code:f})=>f==="backup-behind"),l=n===0?"up to date":\`\${He(n??0)} b\
-ehind\`,u=i?s(Le,{tone:i.severity==="error"?"bad":"warn",children:i.code}):e\
-.source==="leader"&&s(Le,{tone:"good",children:"OK"});return s(te,{id:"bucke\
-t",title:"Bucket",tools:u,children:s("div",{class:"card-body",children:s(Ce,\
-{as:"list",facts:[["Address",s("code",{children:S(t)})],["Backup",n===null?"\
-the leader reports none":l,a&&"warn"],["Segments to upload",ge(o,Xe)],["Last\
- verified",r?Tt(Date.parse(r)):"not yet"]]})})})}function Mc(e,t){if(t.every\
-(({localOffset:l})=>l===void 0))return[];let{localMs:n=0,localBytes:o=0,loca\
-lOffset:r}=e,i=Xe(ae(t,l=>l.localBytesUsed??l.bytes)),a=t.length===1?\`, fro\
-m offset \${ge(r,k)}\`:"";return[["Local retention by age",n===0?"no limit":\
-mn(n)],["Local retention by size",o===0?"no limit":Xe(o)],["Local disk usage\
-",\`\${i} of \${Xe(ae(t,({bytes:l})=>l))}\${a}\`]]}var Hp="uplot",Jp="u-hz",\
-Qp="u-vt",zp="u-title",Wp="u-wrap",Bp="u-under",Gp="u-over",Kp="u-axis",xo="\
-u-off",Up="u-select",Yp="u-cursor-x",Zp="u-cursor-y",Xp="u-cursor-pt",eg="u-\
-legend",tg="u-live",ng="u-inline",og="u-series",rg="u-marker",Rc="u-label",s\
-g="u-value",Wr="width",Br="height";var Nc="bottom",lr="left",_a="right",Va="\
-#000",Tc=Va+"0",xa="mousemove",Lc="mousedown",ka="mouseup",Oc="mouseenter",D\
-c="mouseleave",jc="dblclick",ig="resize",ag="scroll",$c="change",Qs="dppxcha\
-nge",Fa="--",gr=typeof window<"u",Ra=gr?document:null,cr=gr?window:null,lg=g\
-r?navigator:null,Se,Is;function Na(){let e=devicePixelRatio;Se!=e&&(Se=e,Is&\
-&La($c,Is,Na),Is=matchMedia(\`(min-resolution: \${Se-.001}dppx) and (max-res\
-olution: \${Se+.001}dppx)\`),ko($c,Is,Na),cr.dispatchEvent(new CustomEvent(Q\
-s)))}function Bt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)\
-}}function Ta(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ve(\
-e,t,n){e.style[t]=n+"px"}function pn(e,t,n,o){let r=Ra.createElement(e);retu\
-rn t!=null&&Bt(r,t),n?.insertBefore(r,o),r}function rn(e,t){return pn("div",\
-e,t)}var Ac=new WeakMap;function Cn(e,t,n,o,r){let i="translate("+t+"px,"+n+\
-"px)",a=Ac.get(e);i!=a&&(e.style.transform=i,Ac.set(e,i),t<0||n<0||t>o||n>r?\
-Bt(e,xo):Ta(e,xo))}var Ec=new WeakMap;function Vc(e,t,n){let o=t+n,r=Ec.get(\
-e);o!=r&&(Ec.set(e,o),e.style.background=t,e.style.borderColor=n)}var Fc=new\
- WeakMap;function Ic(e,t,n,o){let r=t+""+n,i=Fc.get(e);r!=i&&(Fc.set(e,r),e.\
-style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.\
-style.marginTop=o?-n/2+"px":0)}var Ia={passive:!0},ug={...Ia,capture:!0};fun\
-ction ko(e,t,n,o){t.addEventListener(e,n,o?ug:Ia)}function La(e,t,n,o){t.rem\
-oveEventListener(e,n,Ia)}gr&&Na();function gn(e,t,n,o){let r;n=n||0,o=o||t.l\
-ength-1;let i=o<=2147483647;for(;o-n>1;)r=i?n+o>>1:Gt((n+o)/2),t[r]<e?n=r:o=\
-r;return e-t[n]<=t[o]-e?n:o}function pd(e){return(n,o,r)=>{let i=-1,a=-1;for\
-(let l=o;l<=r;l++)if(e(n[l])){i=l;break}for(let l=r;l>=o;l--)if(e(n[l])){a=l\
-;break}return[i,a]}}var gd=e=>e!=null,hd=e=>e!=null&&e>0,Bs=pd(gd),cg=pd(hd)\
-;function dg(e,t,n,o=0,r=!1){let i=r?cg:Bs,a=r?hd:gd;[t,n]=i(e,t,n);let l=e[\
-t],u=e[t];if(t>-1)if(o==1)l=e[t],u=e[n];else if(o==-1)l=e[n],u=e[t];else for\
-(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<l?l=d:d>u&&(u=d))}return[l??Oe,u??-Oe\
-]}function Gs(e,t,n,o){let r=Jc(e),i=Jc(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*\
-=n));let a=n==10?Fn:yd,l=r==1?Gt:sn,u=i==1?sn:Gt,f=l(a(lt(e))),d=u(a(lt(t)))\
-,p=dr(n,f),y=dr(n,d);return n==10&&(f<0&&(p=De(p,-f)),d<0&&(y=De(y,-d))),o||\
-n==2?(e=p*r,t=y*i):(e=_d(e,p),t=Ks(t,y)),[e,t]}function qa(e,t,n,o){let r=Gs\
-(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var Ha=.1,qc={mode:3,pad:Ha\
-},Kr={pad:0,soft:null,mode:0},fg={min:Kr,max:Kr};function zs(e,t,n,o){return\
- Us(n)?Hc(e,t,n):(Kr.pad=n,Kr.soft=o?0:null,Kr.mode=o?3:0,Hc(e,t,fg))}functi\
-on _e(e,t){return e??t}function mg(e,t,n){for(t=_e(t,0),n=_e(n,e.length-1);t\
-<=n;){if(e[t]!=null)return!0;t++}return!1}function Hc(e,t,n){let o=n.min,r=n\
-.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.hard,-Oe),u=_e(r.hard,Oe),f=_e(o.sof\
-t,Oe),d=_e(r.soft,-Oe),p=_e(o.mode,0),y=_e(r.mode,0),b=t-e,x=Fn(b),R=Ot(lt(e\
-),lt(t)),C=Fn(R),L=lt(C-x);(b<1e-24||L>10)&&(b=0,(e==0||t==0)&&(b=1e-24,p==2\
-&&f!=Oe&&(i=0),y==2&&d!=-Oe&&(a=0)));let _=b||R||1e3,j=Fn(_),N=dr(10,Gt(j)),\
-ne=_*(b==0?e==0?.1:1:i),F=De(_d(e-ne,N/10),24),ie=e>=f&&(p==1||p==3&&F<=f||p\
-==2&&F>=f)?f:Oe,U=Ot(l,F<ie&&e>=ie?ie:hn(ie,F)),le=_*(b==0?t==0?.1:1:a),Y=De\
-(Ks(t+le,N/10),24),D=t<=d&&(y==1||y==3&&Y>=d||y==2&&Y<=d)?d:-Oe,X=hn(u,Y>D&&\
-t<=D?D:Ot(D,Y));return U==X&&U==0&&(X=100),[U,X]}var pg=new Intl.NumberForma\
-t(gr?lg.language:"en-US"),Ja=e=>pg.format(e),Kt=Math,Js=Kt.PI,lt=Kt.abs,Gt=K\
-t.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min,Ot=Kt.max,dr=Kt.pow,Jc=Kt.sign,Fn=K\
-t.log10,yd=Kt.log2,gg=(e,t=1)=>Kt.sinh(e)*t,Sa=(e,t=1)=>Kt.asinh(e/t),Oe=1/0\
-;function Qc(e){return(Fn((e^e>>31)-(e>>31))|0)+1}function Oa(e,t,n){return \
-hn(Ot(e,t),n)}function bd(e){return typeof e=="function"}function me(e){retu\
-rn bd(e)?e:()=>e}var hg=()=>{},vd=e=>e,wd=(e,t)=>t,yg=e=>null,zc=e=>!0,Wc=(e\
-,t)=>e==t,bg=/\\.\\d*?(?=9{6,}|0{6,})/gm,So=e=>{if(kd(e)||to.has(e))return e\
-;let t=\`\${e}\`,n=t.match(bg);if(n==null)return e;let o=n[0].length-1;if(t.\
-indexOf("e-")!=-1){let[r,i]=t.split("e");return+\`\${So(r)}e\${i}\`}return D\
-e(e,o)};function wo(e,t){return So(De(So(e/t))*t)}function Ks(e,t){return So\
-(sn(So(e/t))*t)}function _d(e,t){return So(Gt(So(e/t))*t)}function De(e,t=0)\
-{if(kd(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return at(o)/n}var t\
-o=new Map;function xd(e){return((""+e).split(".")[1]||"").length}function Yr\
-(e,t,n,o){let r=[],i=o.map(xd);for(let a=t;a<n;a++){let l=lt(a),u=De(dr(e,a)\
-,l);for(let f=0;f<o.length;f++){let d=e==10?+\`\${o[f]}e\${a}\`:o[f]*u,p=(a>\
-=0?0:l)+(a>=i[f]?0:i[f]),y=e==10?d:De(d,p);r.push(y),to.set(y,p)}}return r}v\
-ar Ur={},Qa=[],fr=[null,null],eo=Array.isArray,kd=Number.isInteger,vg=e=>e==\
-=void 0;function Bc(e){return typeof e=="string"}function Us(e){let t=!1;if(\
-e!=null){let n=e.constructor;t=n==null||n==Object}return t}function wg(e){re\
-turn e!=null&&typeof e=="object"}var _g=Object.getPrototypeOf(Uint8Array),Sd\
-="__proto__";function mr(e,t=Us){let n;if(eo(e)){let o=e.find(r=>r!=null);if\
-(eo(o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=mr(e[r],t)}e\
-lse n=e.slice()}else if(e instanceof _g)n=e.slice();else if(t(e)){n={};for(l\
-et o in e)o!=Sd&&(n[o]=mr(e[o],t))}else n=e;return n}function tt(e){let t=ar\
-guments;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=Sd&&(Us(e[r\
-])?tt(e[r],mr(o[r])):e[r]=mr(o[r]))}return e}var xg=0,kg=1,Sg=2;function Pg(\
-e,t,n){for(let o=0,r,i=-1;o<t.length;o++){let a=t[o];if(a>i){for(r=a-1;r>=0&\
-&e[r]==null;)e[r--]=null;for(r=a+1;r<n&&e[r]==null;)e[i=r++]=null}}}function\
- Cg(e,t){if(Ng(e)){let a=e[0].slice();for(let l=1;l<e.length;l++)a.push(...e\
-[l].slice(1));return Tg(a[0])||(a=Rg(a)),a}let n=new Set;for(let a=0;a<e.len\
-gth;a++){let u=e[a][0],f=u.length;for(let d=0;d<f;d++)n.add(u[d])}let o=[Arr\
-ay.from(n).sort((a,l)=>a-l)],r=o[0].length,i=new Map;for(let a=0;a<r;a++)i.s\
-et(o[0][a],a);for(let a=0;a<e.length;a++){let l=e[a],u=l[0];for(let f=1;f<l.\
-length;f++){let d=l[f],p=Array(r).fill(void 0),y=t?t[a][f]:kg,b=[];for(let x\
-=0;x<d.length;x++){let R=d[x],C=i.get(u[x]);R===null?y!=xg&&(p[C]=R,y==Sg&&b\
-.push(C)):p[C]=R}Pg(p,b,r),o.push(p)}}return o}var Mg=typeof queueMicrotask>\
-"u"?e=>Promise.resolve().then(e):queueMicrotask;function Rg(e){let t=e[0],n=\
-t.length,o=Array(n);for(let i=0;i<o.length;i++)o[i]=i;o.sort((i,a)=>t[i]-t[a\
-]);let r=[];for(let i=0;i<e.length;i++){let a=e[i],l=Array(n);for(let u=0;u<\
-n;u++)l[u]=a[o[u]];r.push(l)}return r}function Ng(e){let t=e[0][0],n=t.lengt\
-h;for(let o=1;o<e.length;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t)\
-{for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}return!0}function Tg(e,t=100){l\
-et n=e.length;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(\
-;r>=o&&e[r]==null;)r--;if(r<=o)return!0;let i=Ot(1,Gt((r-o+1)/t));for(let a=\
-e[o],l=o+i;l<=r;l+=i){let u=e[l];if(u!=null){if(u<=a)return!1;a=u}}return!0}\
-var Pd=["January","February","March","April","May","June","July","August","S\
-eptember","October","November","December"],Cd=["Sunday","Monday","Tuesday","\
-Wednesday","Thursday","Friday","Saturday"];function Md(e){return e.slice(0,3\
-)}var Lg=Cd.map(Md),Og=Pd.map(Md),Dg={MMMM:Pd,MMM:Og,WWWW:Cd,WWW:Lg};functio\
-n zr(e){return(e<10?"0":"")+e}function jg(e){return(e<10?"00":e<100?"0":"")+\
-e}var $g={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(\
-e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>zr(e.getMont\
-h()+1),M:e=>e.getMonth()+1,DD:e=>zr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)\
-=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>zr(e.getHours()),H:e\
-=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.\
-getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>\
-=12?"p":"a",mm:e=>zr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>zr(e.getSecon\
-ds()),s:e=>e.getSeconds(),fff:e=>jg(e.getMilliseconds())};function za(e,t){t\
-=t||Dg;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0\
-]=="{"?$g[r[1]]:r[0]);return i=>{let a="";for(let l=0;l<n.length;l++)a+=type\
-of n[l]=="string"?n[l]:n[l](i,t);return a}}var Ag=new Intl.DateTimeFormat().\
-resolvedOptions().timeZone;function Eg(e,t){let n;return t=="UTC"||t=="Etc/U\
-TC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==Ag?n=e:(n=new Date(e.toLocal\
-eString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var\
- Rd=e=>e%1==0,Ws=[1,2,2.5,5],Vg=Yr(10,-32,0,Ws),Nd=Yr(10,0,32,Ws),Fg=Nd.filt\
-er(Rd),_o=Vg.concat(Nd),Wa=\`
-\`,Td="{YYYY}",Gc=Wa+Td,Ld="{M}/{D}",Gr=Wa+Ld,qs=Gr+"/{YY}",Od="{aa}",Ig="{h\
-}:{mm}",ur=Ig+Od,Kc=Wa+ur,Uc=":{ss}",Me=null;function Dd(e){let t=e*1e3,n=t*\
-60,o=n*60,r=o*24,i=r*30,a=r*365,u=(e==1?Yr(10,0,3,Ws).filter(Rd):Yr(10,-3,0,\
+n Vr(i,Er);if((l.next??0)<Yu(l))return Vr(i,l.records.length||Er);let u=xp([\
+...o.records,...l.records]);return{...l,records:u.slice(-Er)}}}var la=50,kp=\
+new Intl.Collator("en",{numeric:!0});function We(e){let{title:t,columns:n,ro\
+ws:o,idOf:r,head:i=ec}=e;return o===void 0&&e.hasFailed===!0?null:o?.length?\
+s("table",{"aria-label":t,children:[s("thead",{children:s("tr",{children:n.m\
+ap(i)})}),s("tbody",{children:o.map(a=>s("tr",{class:r(a)===e.chosenId?"chos\
+en":void 0,children:n.map(({title:l,cell:u,kind:f},d)=>d===0?s("th",{scope:"\
+row",class:f,children:u(a)}):s("td",{class:f,"data-title":l,children:u(a)}))\
+},r(a)))})]}):s("p",{class:"empty",children:o===void 0?"Loading\\u2026":e.em\
+pty})}function ec({title:e,kind:t}){return s("th",{scope:"col",class:t,child\
+ren:e})}function _t(e){let{title:t,columns:n,rows:o,textOf:r}=e,{search:i=""\
+,sort:a=e.order}=Z.value.query,l=Jt(()=>{let d=i.trim().toLowerCase(),p=o?.f\
+ilter(y=>r(y).toLowerCase().includes(d));return p&&Sp(p,n,a)},[o,i,a]),u=l&&\
+Ir(l),f=s(M,{children:[s("input",{type:"search",placeholder:"Filter","aria-l\
+abel":\`Filter \${t.toLowerCase()}\`,value:i,onInput:d=>Ke(W({search:d.curre\
+ntTarget.value,page:""}),"replace")}),e.tools]});return s(te,{title:t,tools:\
+f,children:[s(We,{...e,rows:u?.rows,empty:o?.length===0?e.empty:"Nothing mat\
+ches the filter.",head:d=>Pp(d,a)}),u?.foot]})}function Ir(e){let t=Math.cei\
+l(e.length/la),n=Math.max(1,Math.min(Wt(Z.value.query.page??"")??1,t)),o=t>1\
+&&s("div",{class:"card-foot",children:[s("span",{class:"note",children:["Pag\
+e ",k(n)," of ",k(t)]}),s(ye,{to:n>1&&W({page:n-1}),children:"Previous"}),s(\
+ye,{to:n<t&&W({page:n+1}),children:"Next"})]});return{rows:e.slice((n-1)*la,\
+n*la),foot:o}}function Sp(e,t,n){let{rank:o=()=>0}=t.find(({title:a})=>a===n\
+.replace(/^-/,""))??{},r=n.startsWith("-")?-1:1,i=(a,l)=>typeof a=="string"?\
+kp.compare(a,String(l)):Number(l)-a;return e.map(a=>({row:a,place:o(a)})).so\
+rt((a,l)=>r*i(a.place,l.place)).map(({row:a})=>a)}function Pp(e,t){let{title\
+:n,kind:o,rank:r}=e;if(r===void 0)return ec(e);let a=t===n==(n==="Name")?"as\
+cending":"descending",l=t===n||t===\`-\${n}\`;return s("th",{scope:"col",cla\
+ss:\`sorts \${o??""}\`,"aria-sort":l?a:void 0,children:s("a",{href:W({sort:t\
+===n?\`-\${n}\`:n,page:""}),children:n})})}var ua={newMax:500,againMax:25,at\
+Once:4};async function tc(e,t,n=new Map){let o=new Map(e.map(l=>[l.id,l])),r\
+=new Map([...n].filter(([l])=>o.has(l))),i=[...e.filter(({id:l})=>!r.has(l))\
+.slice(0,ua.newMax),...[...r.keys()].slice(0,ua.againMax).flatMap(l=>o.get(l\
+)??[])],a=async l=>{let u=await t(l);r.delete(l.id),r.set(l.id,u)};for(;i.le\
+ngth>0;)await Promise.all(i.splice(0,ua.atOnce).map(a));return r}var Lt={log\
+s:2,cursors:2,queues:3,topics:3,details:3,floors:3,formatEntries:3,cursorTer\
+ms:3,separateProducers:3,describedBackups:3,groups:4,schedules:4,holes:4,wip\
+es:4,bucket:4,compression:4,newerQueues:4,producerDigests:4,statedFormat:4,u\
+niqueSchedules:5,jobOutcomes:5,provisionalQueues:5,notedJobs:5,bucketNotes:5\
+,losses:5,atomicAppends:5,recoveries:6,jobOptions:6,chainedAppends:7,newerGr\
+oupsRefused:7,queueEvents:7,keyPages:8,wideKeys:9};var qr=1440*60*1e3,En={si\
+nce:3,format:Lt.queues},Es={since:4,format:Lt.newerQueues},ir={attempts:{kin\
+d:"count",range:{minimum:1,maximum:1e3},default:5,...En,flag:{name:"attempts\
+",help:"maximum attempts per job"},title:"Attempts"},backoffMs:{kind:"durati\
+on",range:{minimum:0,maximum:qr},default:1e3,...En,flag:{name:"backoff",help\
+:"initial retry delay, such as 1s"},title:"Initial backoff"},backoffMsMax:{k\
+ind:"duration",range:{minimum:0,maximum:qr},default:6e5,...En,flag:{name:"ba\
+ckoff-max",help:"maximum retry delay, such as 10m"},title:"Maximum backoff"}\
+,leaseMs:{kind:"duration",range:{minimum:100,maximum:36e5},default:1e4,...En\
+,flag:{name:"lease",help:"how long an unresponsive worker keeps a job"},titl\
+e:"Lease"},deadMs:{kind:"duration",range:{minimum:1,maximum:36500*qr},defaul\
+t:14*qr,...En,flag:{name:"keep-dead",help:"retention of dead jobs, such as 1\
+4d"},title:"Dead job retention"},order:{kind:"choice",choices:{key:"by key",\
+none:"none"},default:"key",...En,flag:{name:"order",help:"key or none"},titl\
+e:"Order"},paused:{kind:"switch",default:!1,...En},activeMax:{kind:"limit",r\
+ange:{minimum:0,maximum:1e6},default:0,...Es,flag:{name:"active-max",help:"g\
+lobal concurrency; 0 is no limit"},title:"Concurrency limit"},startsMax:{kin\
+d:"limit",range:{minimum:0,maximum:1e9},default:0,...Es,flag:{name:"starts-m\
+ax",help:"rate limit, in jobs per period; 0 is no limit"},title:"Rate limit"\
+},startsPerMs:{kind:"duration",range:{minimum:1,maximum:qr},default:1e3,...E\
+s,flag:{name:"starts-per",help:"the period of --starts-max, such as 1s"},tit\
+le:"Rate limit window"},only:{kind:"choice",choices:{all:"all",newest:"only \
+the newest"},default:"all",...Es,flag:{name:"only",help:"all, or newest job \
+of a key"},title:"Jobs run per key"},priorities:{kind:"switch",default:!1,si\
+nce:6,format:Lt.jobOptions,flag:{name:"priorities",help:"start urgent jobs f\
+irst"},title:"Priorities"},events:{kind:"log",default:null,since:7,format:Lt\
+.queueEvents,flag:{name:"events",help:"log for events; --no-events: none"}}}\
+,Cp=Object.keys(ir);function ca(...e){let t=new Set([...e,...Cp]);return Arr\
+ay.from(t,n=>({name:n,...ir[n]}))}function nc(e){let t=ca().filter(e);return\
+ Object.fromEntries(t.map(n=>[n.name,n.default]))}var oc=nc(e=>e.format===En\
+.format),da=nc(e=>e.format>En.format);var rc="proglog-scheduled-at",sc={mini\
+mum:100,maximum:316224e5};var Hr=Object.entries({days:864e5,h:36e5,min:6e4,s\
+:1e3,ms:1}),Mp=Object.entries({GiB:2**30,MiB:2**20,KiB:2**10,B:1}),fa=[[!1,"\
+off"],[!0,"on"]],ic={range:{minimum:0,maximum:31536e7},units:Hr},ac={range:{\
+minimum:1e3,maximum:31536e7},units:Hr},lc={range:{minimum:2**20,maximum:2**5\
+0},units:Mp},pa=[{name:"retentionMs",title:"Retention by age",...ac,hasNoLim\
+it:!0},{name:"retentionBytes",title:"Retention by size",...lc,hasNoLimit:!0}\
+,{name:"keys",title:"Index by key",choices:fa},{name:"compact",title:"Compac\
+tion",choices:fa},{name:"compactAfterMs",title:"Compact after",...ic},{name:\
+"tombstoneMs",title:"Tombstone retention",...ic},{name:"localMs",title:"Loca\
+l retention by age",...ac,hasNoLimit:!0},{name:"localBytes",title:"Local ret\
+ention by size",...lc,hasNoLimit:!0}];function Rp(e){let{name:t,title:n,kind\
+:o}=e;if(!("range"in e))return{name:t,title:n,choices:e.kind==="choice"?Obje\
+ct.entries(e.choices):fa};let{range:r}=e;return{name:t,title:n,range:r,hasNo\
+Limit:o==="limit",...o==="duration"&&{units:Hr}}}var ga=ca("attempts","lease\
+Ms").flatMap(({title:e,...t})=>e===void 0?[]:[Rp({...t,title:e})]).sort((e,t\
+)=>+("choices"in e)-+("choices"in t)),ha=[{name:"everyMs",title:"Every",rang\
+e:sc,units:Hr}];function ya(e,t=[]){return t.find(([,n])=>e%n===0)??["",1]}f\
+unction mn(e){return ma(e,Hr)}function ma(e,t){let[n,o]=ya(e,e===0?[]:t);ret\
+urn\`\${k(e/o)} \${e===o?n.replace("days","day"):n}\`.trim()}function uc(e,t\
+,n){let o={};for(let r of e){let{name:i}=r,a=n(i).trim(),l="choices"in r?r.c\
+hoices.find(([f])=>String(f)===a)?.[0]:Number(a)*Number(n(\`\${i}-unit\`)||1\
+);if(a===""||l===void 0||l===t[i])continue;let u="range"in r?Np(r,Number(l))\
+:void 0;if(u!==void 0)return u;o[i]=typeof l=="number"?Math.round(l):l}retur\
+n o}function Np(e,t){let{title:n,range:o,units:r,hasNoLimit:i=!1}=e;if((r!==\
+void 0||Number.isInteger(t))&&t>=o.minimum&&t<=o.maximum||t===0&&i)return;le\
+t l=\`from \${ma(o.minimum,r)} to \${ma(o.maximum,r)}\`;return\`\${n} must b\
+e \${i&&o.minimum>0?"0, or ":""}\${l}.\`}function Yn({fields:e,values:t}){re\
+turn s("div",{class:"settings",children:e.map(n=>s(Tp,{field:n,value:t[n.nam\
+e]}))})}function Tp(e){let{field:t,value:n}=e,o=Bo();return s("div",{childre\
+n:[s("label",{for:o,children:t.title}),"choices"in t?s("select",{id:o,name:t\
+.name,children:t.choices.map(([r,i])=>s("option",{value:String(r),selected:r\
+===n,children:i}))}):s(Lp,{id:o,field:t,value:typeof n=="number"?n:void 0})]\
+})}function Lp(e){let{id:t,field:n,value:o}=e,{name:r,title:i,units:a,hasNoL\
+imit:l=!1}=n,[,u]=ya(o??0,a);return s(M,{children:[s("div",{class:"quantity"\
+,children:[s("input",{id:t,name:r,type:"number",min:0,step:a?"any":1,require\
+d:o!==void 0,placeholder:o===void 0?"default":"",defaultValue:o===void 0?"":\
+String(o/u),"aria-describedby":l?\`\${t}-note\`:void 0}),a&&s("select",{name\
+:\`\${r}-unit\`,"aria-label":\`\${i}: unit\`,children:a.map(([f,d])=>s("opti\
+on",{value:d,selected:d===u,children:f}))})]}),l&&s("span",{class:"note",id:\
+\`\${t}-note\`,children:"0 is no limit"})]})}function Zn(e){return new St({c\
+ode:"invalid-request",detail:e,outcome:null})}function Xn(e,{fields:t,values\
+:n}){let o=uc(t,n,r=>fe(e,r));if(typeof o=="string")throw Zn(o);return o}fun\
+ction ar(e){return s("label",{children:[e.title,s("input",{name:e.name,type:\
+"text",required:!0,spellcheck:!1,autocapitalize:"off"})]})}function Vn(e,t){\
+let n=fe(e,t).trim();if(/^\\.{0,2}$/.test(n))throw Zn("A name can't be empty\
+, or one or two dots.");return n}var Vs={spellcheck:!1,autocapitalize:"off"}\
+,fc={message:btoa("{}"),json:!0,headers:{}};function mc({log:e,refusal:t}){r\
+eturn s(ve,{form:{title:"Create a schedule",body:s(M,{children:[s(ar,{title:\
+"Name",name:"name"}),s(hc,{cron:""}),s(yc,{content:fc,recordKey:""})]}),verb\
+:"Create",submit:async r=>{let i=Vn(r,"name");if(await ba(e,i))throw Zn(\`Th\
+e schedule \${i} already exists.\`);return\`Created the schedule \${i}. \${a\
+wait gc(e,r,{name:i,key:i})}\`}},refusal:t,children:"Create a schedule"})}fu\
+nction pc(e){let{log:t,refusal:n,schedule:o}=e,{name:r,cron:i,timeZone:a,eve\
+ryMs:l}=o,u=async p=>{let y=await ba(t,r);if(y===void 0)throw Zn(\`The sched\
+ule \${r} was deleted.\`);return\`Changed the schedule \${r}. \${await gc(t,\
+p,y)}\`},f=s(M,{children:[s(hc,{cron:i,timeZone:a,everyMs:l}),s(Op,{log:t,na\
+me:r}),s("p",{class:"note",children:"A program that declares it at startup w\
+ill change it back."})]}),d=\`Change the schedule \${S(r)}\`;return s(ve,{fo\
+rm:{title:d,body:f,verb:"Save",submit:u},refusal:n,label:\`Change \${S(r)}\`\
+,children:"Change"})}async function ba(e,t){let n=A(["logs",e.name,"schedule\
+s"],{logId:e.id,schedule:t}),o=await it(n).catch(yo),[r]=Te(await o.text()).\
+schedules;if(r===void 0||r.content!==void 0)return r;throw Zn("A member runs\
+ a release that is too old for this. Upgrade it first.")}async function gc(e\
+,t,{name:n,key:o,content:r=fc}){let i=fe(t,"kind")==="cron"?{cron:fe(t,"cron\
+").trim(),timeZone:fe(t,"timeZone").trim()}:Xn(t,{fields:ha,values:{}}),a=cc\
+(t,"value"),l=cc(t,"key"),u=fe(t,"as"),f=JSON.stringify({...i,...r,...a!==vo\
+id 0&&{message:bc(a)},...u!==""&&{json:u==="json"},key:l===""?n:l??o,encodin\
+g:"base64",logId:e.id}),d=A(["logs",e.name,"schedules",n]),p=await Ye(d,{met\
+hod:"PUT",body:f});return\`Its next run is at \${Tt(Te(await p.text()).nextM\
+s)}.\`}function cc(e,t){return e.querySelector(\`[name=\${t}][data-edited]\`\
+)?.value}function dc({currentTarget:e}){e.setAttribute("data-edited","")}fun\
+ction hc({cron:e,timeZone:t=zt,everyMs:n=36e5}){let[o,r]=re(e===void 0?"inte\
+rval":"cron");return s(M,{children:[s("label",{children:["Runs",s("select",{\
+name:"kind",value:o,onChange:i=>r(i.currentTarget.value),children:[s("option\
+",{value:"cron",children:"by a cron rule"}),s("option",{value:"interval",chi\
+ldren:"at an interval"})]})]}),o==="cron"?s("div",{class:"settings",children\
+:[s("label",{children:["Cron rule",s("input",{name:"cron",...Vs,required:!0,\
+placeholder:"0 9 * * 1-5",defaultValue:e})]}),s("label",{children:["Time zon\
+e",s("input",{name:"timeZone",...Vs,required:!0,defaultValue:t})]})]}):s(Yn,\
+{fields:ha,values:{everyMs:n}})]})}function Op({log:e,name:t}){let n=J(t,asy\
+nc()=>ba(e,t),{everyMs:1/0}),{content:o,key:r=""}=n.value??{};return o===voi\
+d 0?s(B,{of:n,what:"its record"}):s(yc,{content:o,recordKey:r})}function yc(\
+e){let t=Dp(e.content.message),[n,o]=re(e.content.json?"json":"text");return\
+ s(M,{children:[s("div",{class:"settings",children:[s("label",{children:["Ke\
+y",s("input",{name:"key",...Vs,placeholder:"the schedule's name",defaultValu\
+e:e.recordKey,onInput:dc})]}),s("label",{children:["Store the value as",s("s\
+elect",{name:"as",value:n,onChange:r=>o(r.currentTarget.value),children:[s("\
+option",{value:"json",children:"JSON"}),s("option",{value:"text",children:"t\
+ext"})]})]})]}),s("label",{children:["Value",s("textarea",{name:"value",...V\
+s,rows:3,placeholder:t===void 0?"Binary value, kept unless you type here":""\
+,defaultValue:t,onInput:dc})]})]})}function bc(e){return btoa(Array.from(new\
+ TextEncoder().encode(e),t=>String.fromCharCode(t)).join(""))}function Dp(e)\
+{let t=new TextDecoder().decode(Uint8Array.from(atob(e),n=>n.charCodeAt(0)))\
+;return bc(t)===e?t:void 0}var jp=50,wc=30,wa=[{title:"Rule",kind:"wide",cel\
+l:e=>s(Ap,{...e})},{title:"Next run",kind:"long",cell:({nextMs:e})=>vc(e),ra\
+nk:({nextMs:e})=>-e},{title:"Last run",kind:"long",cell:({lastMs:e})=>vc(e)}\
+,{title:"Last record",kind:"number",cell:({log:e,lastOffset:t})=>t===null?"\\\
+u2013":s("a",{href:H(["logs",e],{from:t,record:t}),children:k(t)})}];functio\
+n Fs(e){let{log:t}=e,{from:n}=Z.value.query,o={logId:t.id,after:n,limit:jp},\
+r=A(["logs",t.name,"schedules"],o),i=J(r,async u=>u.json(r)),a=[{title:"Name\
+",cell:u=>s($p,{...u})},...wa,{title:"Actions",kind:"actions",cell:u=>s(M,{c\
+hildren:[s(va,{...e,name:u.name}),s(pc,{...e,schedule:u}),s(Ep,{...e,name:u.\
+name})]})}],l=i.value?.next??void 0;return s(te,{id:"schedules",title:"Sched\
+ules",tools:s(mc,{...e}),children:[s(B,{of:i,what:"the schedules"}),s(We,{ti\
+tle:"Schedules",columns:a,rows:i.value?.schedules,hasFailed:i.problem!==void\
+ 0,idOf:({name:u})=>u,empty:\`This log has no \${n===void 0?"":"more "}sched\
+ules.\`}),(n!==void 0||l!==void 0)&&s("div",{class:"card-foot",children:[s(y\
+e,{to:n!==void 0&&W({from:""}),children:"First"}),s(ye,{to:l!==void 0&&W({fr\
+om:l}),children:"Next"})]})]})}function vc(e){return e===null?"\\u2013":s(vt\
+,{at:new Date(e).toISOString()})}function $p({name:e,key:t}){let n=S(t,wc)+(\
+t.length>wc?"\\u2026":"");return s(M,{children:[S(e)," ",t!==e&&s("span",{cl\
+ass:"sub",children:["key ",n]})]})}function Ap({cron:e,timeZone:t="UTC",ever\
+yMs:n=0}){return e===void 0?s(M,{children:["every ",mn(n)]}):s(M,{children:[\
+s("code",{children:S(e,200)})," ",s("span",{class:"sub",children:S(t)})]})}f\
+unction va({log:e,refusal:t,name:n}){let o=ze(void 0);return s(ve,{change:as\
+ync()=>{let i=JSON.stringify({logId:e.id,idempotencyKey:o.current??=Cs.uuid(\
+)}),a=A(["logs",e.name,"schedules",n,"run"]),l=await it(a,{method:"POST",bod\
+y:i}),{offset:u}=Te(await l.text());return o.current=void 0,\`Appended a run\
+ of \${n} at offset \${k(u)}. The schedule is unchanged.\`},refusal:t,label:\
+\`Run now: \${S(n)}\`,children:"Run now"})}function Ep({log:e,refusal:t,name\
+:n}){let o=S(n),r=async()=>{let a=A(["logs",e.name,"schedules",n],{logId:e.i\
+d});return await Ye(a,{method:"DELETE"}),\`Deleted the schedule \${o}.\`},i=\
+s("p",{children:"Its records stay in the log. A program that declares it at \
+startup will create it again."});return s(ve,{change:r,refusal:t,label:\`Del\
+ete \${o}\`,question:{title:\`Delete the schedule \${o}?\`,body:i,verb:"Dele\
+te"},isDangerous:!0,children:"Delete"})}var _c=1e3,xc=e=>H(["logs",e],{tab:"\
+schedules"}),Vp=[{title:"Name",cell:({log:e,name:t})=>s(M,{children:[s("a",{\
+href:xc(e),children:S(t)}),s("span",{class:"sub",children:S(e)})]}),rank:({n\
+ame:e})=>e},...wa,{title:"Actions",kind:"actions",cell:e=>s(Ip,{row:e})}],Fp\
+=async(e,t)=>{let n=await e.list(["logs"]);return{logs:n,survey:await tc(n,a\
+sync({name:r,id:i})=>{let a=A(["logs",r,"schedules"],{logId:i,limit:_c});ret\
+urn e.json(a).catch(l=>{if(!["unknown-log","permission-denied"].includes(ht(\
+l).code))throw l;return{schedules:[],next:null}})},t?.survey)}};function kc(\
+){let e=J("schedules",Fp,{everyMs:5e3}),{logs:t=[],survey:n}=e.value??{},o=J\
+t(()=>n&&t.flatMap(r=>n.get(r.id)?.schedules.map(i=>({...i,owner:r}))??[]),[\
+n]);return s(M,{children:[s(Je,{title:"Schedules"}),s(B,{of:e,what:"the sche\
+dules"}),n&&n.size<t.length&&s("p",{class:"notice plain",children:[s("strong\
+",{children:"Still looking."})," So far, the list covers ",k(n.size)," of","\
+ ",k(t.length)," logs."]}),t.filter(({id:r})=>n?.get(r)?.next!=null).map(({n\
+ame:r})=>s("p",{class:"notice plain",children:["The log ",s("a",{href:xc(r),\
+children:S(r)})," has more than the"," ",k(_c)," schedules in this list."]})\
+),s(_t,{title:"All schedules",columns:Vp,rows:o,hasFailed:e.problem!==void 0\
+,idOf:({owner:r,name:i})=>\`\${r.id}/\${i}\`,textOf:({log:r,name:i})=>\`\${r\
+}/\${i}\`,order:"Name",empty:"There are no schedules. You can create one on \
+the page of a log."})]})}function Ip({row:{owner:e,name:t}}){return s(va,{lo\
+g:e,name:t,refusal:wt(e.name)})}var qp={error:"bad",warning:"warn",info:"pla\
+in"};function Jr(e=!1){let t="cluster/explain";return J(t,async o=>o.json(t)\
+,{everyMs:1e4,isPaused:e}).value}function Sc({codes:e}){let t=Jr()?.findings\
+??[];return s(Qr,{findings:t.filter(({code:n})=>e.includes(n))})}function Qr\
+({findings:e}){return e.length===0?null:s(te,{id:"findings",title:"Findings"\
+,children:s("ul",{class:"card-body",children:e.map(({code:t,severity:n,detai\
+l:o,action:r})=>s("li",{children:[s(Le,{tone:qp[n],children:t})," ",S(o),s("\
+span",{class:"sub",children:S(r)})]}))})})}function Pc(e){return e?.findings\
+.filter(({code:t})=>/^(bucket|backup|local)-/.test(t))??[]}function Cc(){let\
+[e,t]=re(!1),n=Jr(e),o=Pc(n),r=n!==void 0&&!n.bucket&&o.length===0;return Ze\
+(()=>t(r),[r]),s(M,{children:[o.some(({severity:i})=>i!=="info")&&s(fn,{chil\
+dren:s("p",{class:"notice warn",children:[s("strong",{children:"The bucket n\
+eeds attention."})," See the findings at the end of this page."]})}),s(Qr,{f\
+indings:o})]})}function Mc({of:e}){if(e?.bucket===void 0)return null;let{add\
+ress:t,backupLagMs:n,pendingBytes:o,verifiedAt:r}=e.bucket,i=Pc(e).find(({se\
+verity:f})=>f!=="info"),a=e.findings.some(({code:f})=>f==="backup-behind"),l\
+=n===0?"up to date":\`\${He(n??0)} behind\`,u=i?s(Le,{tone:i.severity==="err\
+or"?"bad":"warn",children:i.code}):e.source==="leader"&&s(Le,{tone:"good",ch\
+ildren:"OK"});return s(te,{id:"bucket",title:"Bucket",tools:u,children:s("di\
+v",{class:"card-body",children:s(Ce,{as:"list",facts:[["Address",s("code",{c\
+hildren:S(t)})],["Backup",n===null?"the leader reports none":l,a&&"warn"],["\
+Segments to upload",ge(o,Xe)],["Last verified",r?Tt(Date.parse(r)):"not yet"\
+]]})})})}function Rc(e,t){if(t.every(({localOffset:l})=>l===void 0))return[]\
+;let{localMs:n=0,localBytes:o=0,localOffset:r}=e,i=Xe(ae(t,l=>l.localBytesUs\
+ed??l.bytes)),a=t.length===1?\`, from offset \${ge(r,k)}\`:"";return[["Local\
+ retention by age",n===0?"no limit":mn(n)],["Local retention by size",o===0?\
+"no limit":Xe(o)],["Local disk usage",\`\${i} of \${Xe(ae(t,({bytes:l})=>l))\
+}\${a}\`]]}var Hp="uplot",Jp="u-hz",Qp="u-vt",zp="u-title",Wp="u-wrap",Bp="u\
+-under",Gp="u-over",Kp="u-axis",xo="u-off",Up="u-select",Yp="u-cursor-x",Zp=\
+"u-cursor-y",Xp="u-cursor-pt",eg="u-legend",tg="u-live",ng="u-inline",og="u-\
+series",rg="u-marker",Nc="u-label",sg="u-value",Wr="width",Br="height";var T\
+c="bottom",lr="left",_a="right",Va="#000",Lc=Va+"0",xa="mousemove",Oc="mouse\
+down",ka="mouseup",Dc="mouseenter",jc="mouseleave",$c="dblclick",ig="resize"\
+,ag="scroll",Ac="change",Qs="dppxchange",Fa="--",gr=typeof window<"u",Ra=gr?\
+document:null,cr=gr?window:null,lg=gr?navigator:null,Se,Is;function Na(){let\
+ e=devicePixelRatio;Se!=e&&(Se=e,Is&&La(Ac,Is,Na),Is=matchMedia(\`(min-resol\
+ution: \${Se-.001}dppx) and (max-resolution: \${Se+.001}dppx)\`),ko(Ac,Is,Na\
+),cr.dispatchEvent(new CustomEvent(Qs)))}function Bt(e,t){if(t!=null){let n=\
+e.classList;!n.contains(t)&&n.add(t)}}function Ta(e,t){let n=e.classList;n.c\
+ontains(t)&&n.remove(t)}function Ve(e,t,n){e.style[t]=n+"px"}function pn(e,t\
+,n,o){let r=Ra.createElement(e);return t!=null&&Bt(r,t),n?.insertBefore(r,o)\
+,r}function rn(e,t){return pn("div",e,t)}var Ec=new WeakMap;function Cn(e,t,\
+n,o,r){let i="translate("+t+"px,"+n+"px)",a=Ec.get(e);i!=a&&(e.style.transfo\
+rm=i,Ec.set(e,i),t<0||n<0||t>o||n>r?Bt(e,xo):Ta(e,xo))}var Vc=new WeakMap;fu\
+nction Fc(e,t,n){let o=t+n,r=Vc.get(e);o!=r&&(Vc.set(e,o),e.style.background\
+=t,e.style.borderColor=n)}var Ic=new WeakMap;function qc(e,t,n,o){let r=t+""\
++n,i=Ic.get(e);r!=i&&(Ic.set(e,r),e.style.height=n+"px",e.style.width=t+"px"\
+,e.style.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var Ia={p\
+assive:!0},ug={...Ia,capture:!0};function ko(e,t,n,o){t.addEventListener(e,n\
+,o?ug:Ia)}function La(e,t,n,o){t.removeEventListener(e,n,Ia)}gr&&Na();functi\
+on gn(e,t,n,o){let r;n=n||0,o=o||t.length-1;let i=o<=2147483647;for(;o-n>1;)\
+r=i?n+o>>1:Gt((n+o)/2),t[r]<e?n=r:o=r;return e-t[n]<=t[o]-e?n:o}function gd(\
+e){return(n,o,r)=>{let i=-1,a=-1;for(let l=o;l<=r;l++)if(e(n[l])){i=l;break}\
+for(let l=r;l>=o;l--)if(e(n[l])){a=l;break}return[i,a]}}var hd=e=>e!=null,yd\
+=e=>e!=null&&e>0,Bs=gd(hd),cg=gd(yd);function dg(e,t,n,o=0,r=!1){let i=r?cg:\
+Bs,a=r?yd:hd;[t,n]=i(e,t,n);let l=e[t],u=e[t];if(t>-1)if(o==1)l=e[t],u=e[n];\
+else if(o==-1)l=e[n],u=e[t];else for(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<l\
+?l=d:d>u&&(u=d))}return[l??Oe,u??-Oe]}function Gs(e,t,n,o){let r=Qc(e),i=Qc(\
+t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Fn:bd,l=r==1?Gt:sn,u=i=\
+=1?sn:Gt,f=l(a(lt(e))),d=u(a(lt(t))),p=dr(n,f),y=dr(n,d);return n==10&&(f<0&\
+&(p=De(p,-f)),d<0&&(y=De(y,-d))),o||n==2?(e=p*r,t=y*i):(e=xd(e,p),t=Ks(t,y))\
+,[e,t]}function qa(e,t,n,o){let r=Gs(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r\
+[1]=0),r}var Ha=.1,Hc={mode:3,pad:Ha},Kr={pad:0,soft:null,mode:0},fg={min:Kr\
+,max:Kr};function zs(e,t,n,o){return Us(n)?Jc(e,t,n):(Kr.pad=n,Kr.soft=o?0:n\
+ull,Kr.mode=o?3:0,Jc(e,t,fg))}function _e(e,t){return e??t}function mg(e,t,n\
+){for(t=_e(t,0),n=_e(n,e.length-1);t<=n;){if(e[t]!=null)return!0;t++}return!\
+1}function Jc(e,t,n){let o=n.min,r=n.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.\
+hard,-Oe),u=_e(r.hard,Oe),f=_e(o.soft,Oe),d=_e(r.soft,-Oe),p=_e(o.mode,0),y=\
+_e(r.mode,0),b=t-e,x=Fn(b),R=Ot(lt(e),lt(t)),C=Fn(R),L=lt(C-x);(b<1e-24||L>1\
+0)&&(b=0,(e==0||t==0)&&(b=1e-24,p==2&&f!=Oe&&(i=0),y==2&&d!=-Oe&&(a=0)));let\
+ _=b||R||1e3,j=Fn(_),N=dr(10,Gt(j)),ne=_*(b==0?e==0?.1:1:i),F=De(xd(e-ne,N/1\
+0),24),ie=e>=f&&(p==1||p==3&&F<=f||p==2&&F>=f)?f:Oe,U=Ot(l,F<ie&&e>=ie?ie:hn\
+(ie,F)),le=_*(b==0?t==0?.1:1:a),Y=De(Ks(t+le,N/10),24),D=t<=d&&(y==1||y==3&&\
+Y>=d||y==2&&Y<=d)?d:-Oe,X=hn(u,Y>D&&t<=D?D:Ot(D,Y));return U==X&&U==0&&(X=10\
+0),[U,X]}var pg=new Intl.NumberFormat(gr?lg.language:"en-US"),Ja=e=>pg.forma\
+t(e),Kt=Math,Js=Kt.PI,lt=Kt.abs,Gt=Kt.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min\
+,Ot=Kt.max,dr=Kt.pow,Qc=Kt.sign,Fn=Kt.log10,bd=Kt.log2,gg=(e,t=1)=>Kt.sinh(e\
+)*t,Sa=(e,t=1)=>Kt.asinh(e/t),Oe=1/0;function zc(e){return(Fn((e^e>>31)-(e>>\
+31))|0)+1}function Oa(e,t,n){return hn(Ot(e,t),n)}function wd(e){return type\
+of e=="function"}function me(e){return wd(e)?e:()=>e}var hg=()=>{},vd=e=>e,_\
+d=(e,t)=>t,yg=e=>null,Wc=e=>!0,Bc=(e,t)=>e==t,bg=/\\.\\d*?(?=9{6,}|0{6,})/gm\
+,So=e=>{if(Sd(e)||to.has(e))return e;let t=\`\${e}\`,n=t.match(bg);if(n==nul\
+l)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[r,i]=t.split("e")\
+;return+\`\${So(r)}e\${i}\`}return De(e,o)};function vo(e,t){return So(De(So\
+(e/t))*t)}function Ks(e,t){return So(sn(So(e/t))*t)}function xd(e,t){return \
+So(Gt(So(e/t))*t)}function De(e,t=0){if(Sd(e))return e;let n=10**t,o=e*n*(1+\
+Number.EPSILON);return at(o)/n}var to=new Map;function kd(e){return((""+e).s\
+plit(".")[1]||"").length}function Yr(e,t,n,o){let r=[],i=o.map(kd);for(let a\
+=t;a<n;a++){let l=lt(a),u=De(dr(e,a),l);for(let f=0;f<o.length;f++){let d=e=\
+=10?+\`\${o[f]}e\${a}\`:o[f]*u,p=(a>=0?0:l)+(a>=i[f]?0:i[f]),y=e==10?d:De(d,\
+p);r.push(y),to.set(y,p)}}return r}var Ur={},Qa=[],fr=[null,null],eo=Array.i\
+sArray,Sd=Number.isInteger,wg=e=>e===void 0;function Gc(e){return typeof e==\
+"string"}function Us(e){let t=!1;if(e!=null){let n=e.constructor;t=n==null||\
+n==Object}return t}function vg(e){return e!=null&&typeof e=="object"}var _g=\
+Object.getPrototypeOf(Uint8Array),Pd="__proto__";function mr(e,t=Us){let n;i\
+f(eo(e)){let o=e.find(r=>r!=null);if(eo(o)||t(o)){n=Array(e.length);for(let \
+r=0;r<e.length;r++)n[r]=mr(e[r],t)}else n=e.slice()}else if(e instanceof _g)\
+n=e.slice();else if(t(e)){n={};for(let o in e)o!=Pd&&(n[o]=mr(e[o],t))}else \
+n=e;return n}function tt(e){let t=arguments;for(let n=1;n<t.length;n++){let \
+o=t[n];for(let r in o)r!=Pd&&(Us(e[r])?tt(e[r],mr(o[r])):e[r]=mr(o[r]))}retu\
+rn e}var xg=0,kg=1,Sg=2;function Pg(e,t,n){for(let o=0,r,i=-1;o<t.length;o++\
+){let a=t[o];if(a>i){for(r=a-1;r>=0&&e[r]==null;)e[r--]=null;for(r=a+1;r<n&&\
+e[r]==null;)e[i=r++]=null}}}function Cg(e,t){if(Ng(e)){let a=e[0].slice();fo\
+r(let l=1;l<e.length;l++)a.push(...e[l].slice(1));return Tg(a[0])||(a=Rg(a))\
+,a}let n=new Set;for(let a=0;a<e.length;a++){let u=e[a][0],f=u.length;for(le\
+t d=0;d<f;d++)n.add(u[d])}let o=[Array.from(n).sort((a,l)=>a-l)],r=o[0].leng\
+th,i=new Map;for(let a=0;a<r;a++)i.set(o[0][a],a);for(let a=0;a<e.length;a++\
+){let l=e[a],u=l[0];for(let f=1;f<l.length;f++){let d=l[f],p=Array(r).fill(v\
+oid 0),y=t?t[a][f]:kg,b=[];for(let x=0;x<d.length;x++){let R=d[x],C=i.get(u[\
+x]);R===null?y!=xg&&(p[C]=R,y==Sg&&b.push(C)):p[C]=R}Pg(p,b,r),o.push(p)}}re\
+turn o}var Mg=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMi\
+crotask;function Rg(e){let t=e[0],n=t.length,o=Array(n);for(let i=0;i<o.leng\
+th;i++)o[i]=i;o.sort((i,a)=>t[i]-t[a]);let r=[];for(let i=0;i<e.length;i++){\
+let a=e[i],l=Array(n);for(let u=0;u<n;u++)l[u]=a[o[u]];r.push(l)}return r}fu\
+nction Ng(e){let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let r=e[o]\
+[0];if(r.length!=n)return!1;if(r!=t){for(let i=0;i<n;i++)if(r[i]!=t[i])retur\
+n!1}}return!0}function Tg(e,t=100){let n=e.length;if(n<=1)return!0;let o=0,r\
+=n-1;for(;o<=r&&e[o]==null;)o++;for(;r>=o&&e[r]==null;)r--;if(r<=o)return!0;\
+let i=Ot(1,Gt((r-o+1)/t));for(let a=e[o],l=o+i;l<=r;l+=i){let u=e[l];if(u!=n\
+ull){if(u<=a)return!1;a=u}}return!0}var Cd=["January","February","March","Ap\
+ril","May","June","July","August","September","October","November","December\
+"],Md=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday\
+"];function Rd(e){return e.slice(0,3)}var Lg=Md.map(Rd),Og=Cd.map(Rd),Dg={MM\
+MM:Cd,MMM:Og,WWWW:Md,WWW:Lg};function zr(e){return(e<10?"0":"")+e}function j\
+g(e){return(e<10?"00":e<100?"0":"")+e}var $g={YYYY:e=>e.getFullYear(),YY:e=>\
+(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.\
+MMM[e.getMonth()],MM:e=>zr(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>zr(e.ge\
+tDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.\
+getDay()],HH:e=>zr(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();\
+return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHour\
+s()>=12?"pm":"am",a:e=>e.getHours()>=12?"p":"a",mm:e=>zr(e.getMinutes()),m:e\
+=>e.getMinutes(),ss:e=>zr(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>jg(e.ge\
+tMilliseconds())};function za(e,t){t=t||Dg;let n=[],o=/\\{([a-z]+)\\}|[^{]+/\
+gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="{"?$g[r[1]]:r[0]);return i=>{let a="\
+";for(let l=0;l<n.length;l++)a+=typeof n[l]=="string"?n[l]:n[l](i,t);return \
+a}}var Ag=new Intl.DateTimeFormat().resolvedOptions().timeZone;function Eg(e\
+,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*\
+6e4):t==Ag?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMill\
+iseconds(e.getMilliseconds())),n}var Nd=e=>e%1==0,Ws=[1,2,2.5,5],Vg=Yr(10,-3\
+2,0,Ws),Td=Yr(10,0,32,Ws),Fg=Td.filter(Nd),_o=Vg.concat(Td),Wa=\`
+\`,Ld="{YYYY}",Kc=Wa+Ld,Od="{M}/{D}",Gr=Wa+Od,qs=Gr+"/{YY}",Dd="{aa}",Ig="{h\
+}:{mm}",ur=Ig+Dd,Uc=Wa+ur,Yc=":{ss}",Me=null;function jd(e){let t=e*1e3,n=t*\
+60,o=n*60,r=o*24,i=r*30,a=r*365,u=(e==1?Yr(10,0,3,Ws).filter(Nd):Yr(10,-3,0,\
 Ws)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,i,i*2,i*3,i*4,i*6,a,a*2,a*\
-5,a*10,a*25,a*50,a*100]),f=[[a,Td,Me,Me,Me,Me,Me,Me,1],[r*28,"{MMM}",Gc,Me,M\
-e,Me,Me,Me,1],[r,Ld,Gc,Me,Me,Me,Me,Me,1],[o,"{h}"+Od,qs,Me,Gr,Me,Me,Me,1],[n\
-,ur,qs,Me,Gr,Me,Me,Me,1],[t,Uc,qs+" "+ur,Me,Gr+" "+ur,Me,Kc,Me,1],[e,Uc+".{f\
-ff}",qs+" "+ur,Me,Gr+" "+ur,Me,Kc,Me,1]];function d(p){return(y,b,x,R,C,L)=>\
+5,a*10,a*25,a*50,a*100]),f=[[a,Ld,Me,Me,Me,Me,Me,Me,1],[r*28,"{MMM}",Kc,Me,M\
+e,Me,Me,Me,1],[r,Od,Kc,Me,Me,Me,Me,Me,1],[o,"{h}"+Dd,qs,Me,Gr,Me,Me,Me,1],[n\
+,ur,qs,Me,Gr,Me,Me,Me,1],[t,Yc,qs+" "+ur,Me,Gr+" "+ur,Me,Uc,Me,1],[e,Yc+".{f\
+ff}",qs+" "+ur,Me,Gr+" "+ur,Me,Uc,Me,1]];function d(p){return(y,b,x,R,C,L)=>\
 {let _=[],j=C>=a,N=C>=i&&C<a,ne=p(x),F=De(ne*e,3),ie=Pa(ne.getFullYear(),j?0\
 :ne.getMonth(),N||j?1:ne.getDate()),U=De(ie*e,3);if(N||j){let le=N?C/i:0,Y=j\
 ?C/a:0,D=F==U?F:De(Pa(ie.getFullYear()+Y,ie.getMonth()+le,1)*e,3),X=new Date\
@@ -1075,16 +1087,16 @@ let le=C>=r?r:C,Y=Gt(x)-Gt(F),D=U+Y+Ks(F-U,le);_.push(D);let X=p(D),E=X.getH\
 ours()+X.getMinutes()/n+X.getSeconds()/o,oe=C/o,K=y.axes[b]._space,pe=L/K;fo\
 r(;D=De(D+C,e==1?0:3),!(D>R);)if(oe>1){let G=Gt(De(E+oe,6))%24,be=p(D).getHo\
 urs()-G;be>1&&(be=-1),D-=be*o,E=(E+oe)%24;let Re=_[_.length-1];De((D-Re)/C,3\
-)*pe>=.7&&_.push(D)}else _.push(D)}return _}}return[u,f,d]}var[qg,Hg,Jg]=Dd(\
-1),[Qg,zg,Wg]=Dd(.001);Yr(2,-53,53,[1]);function Yc(e,t){return e.map(n=>n.m\
-ap((o,r)=>r==0||r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function Zc(e,t)\
+)*pe>=.7&&_.push(D)}else _.push(D)}return _}}return[u,f,d]}var[qg,Hg,Jg]=jd(\
+1),[Qg,zg,Wg]=jd(.001);Yr(2,-53,53,[1]);function Zc(e,t){return e.map(n=>n.m\
+ap((o,r)=>r==0||r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function Xc(e,t)\
 {return(n,o,r,i,a)=>{let l=t.find(x=>a>=x[0])||t[t.length-1],u,f,d,p,y,b;ret\
 urn o.map(x=>{let R=e(x),C=R.getFullYear(),L=R.getMonth(),_=R.getDate(),j=R.\
 getHours(),N=R.getMinutes(),ne=R.getSeconds(),F=C!=u&&l[2]||L!=f&&l[3]||_!=d\
 &&l[4]||j!=p&&l[5]||N!=y&&l[6]||ne!=b&&l[7]||l[1];return u=C,f=L,d=_,p=j,y=N\
 ,b=ne,F(R)})}}function Bg(e,t){let n=za(t);return(o,r,i,a,l)=>r.map(u=>n(e(u\
-)))}function Pa(e,t,n){return new Date(e,t,n)}function Xc(e,t){return t(e)}v\
-ar Gg="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function ed(e,t){return(n,o,r,i)=>i==n\
+)))}function Pa(e,t,n){return new Date(e,t,n)}function ed(e,t){return t(e)}v\
+ar Gg="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function td(e,t){return(n,o,r,i)=>i==n\
 ull?Fa:t(e(o))}function Kg(e,t){let n=e.series[t];return n.width?n.stroke(e,\
 t):n.points.width?n.points.stroke(e,t):null}function Ug(e,t){return e.series\
 [t].fill(e,t)}var Yg={show:!0,live:!0,isolate:!1,mount:hg,markers:{show:!0,w\
@@ -1102,51 +1114,51 @@ Hs,click:Hs,dblclick:Hs,mousemove:Ma,mouseleave:Ma,mouseenter:Ma},drag:{setS\
 cale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopIm\
 mediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,r)=>o-r,prox:-1,bias\
 :0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx\
-:null,idxs:null,event:null},jd={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},B\
-a=tt({},jd,{filter:wd}),$d=tt({},Ba,{size:10}),Ad=tt({},jd,{show:!1}),Ga='12\
+:null,idxs:null,event:null},$d={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},B\
+a=tt({},$d,{filter:_d}),Ad=tt({},Ba,{size:10}),Ed=tt({},$d,{show:!1}),Ga='12\
 px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "N\
 oto Sans", sans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symb\
-ol", "Noto Color Emoji"',Ed="bold "+Ga,Vd=1.5,td={show:!0,scale:"x",stroke:V\
-a,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Ed,side\
-:2,grid:Ba,ticks:$d,border:Ad,font:Ga,lineGap:Vd,rotate:0},rh="Value",sh="Ti\
-me",nd={show:!0,scale:"x",auto:!1,sorted:1,min:Oe,max:-Oe,idxs:[]};function \
+ol", "Noto Color Emoji"',Vd="bold "+Ga,Fd=1.5,nd={show:!0,scale:"x",stroke:V\
+a,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Vd,side\
+:2,grid:Ba,ticks:Ad,border:Ed,font:Ga,lineGap:Fd,rotate:0},rh="Value",sh="Ti\
+me",od={show:!0,scale:"x",auto:!1,sorted:1,min:Oe,max:-Oe,idxs:[]};function \
 ih(e,t,n,o,r){return t.map(i=>i==null?"":Ja(i))}function ah(e,t,n,o,r,i,a){l\
 et l=[],u=to.get(r)||0;n=a?n:De(Ks(n,r),u);for(let f=n;f<=o;f=De(f+r,u))l.pu\
 sh(Object.is(f,-0)?0:f);return l}function Da(e,t,n,o,r,i,a){let l=[],u=e.sca\
-les[e.axes[t].scale].log,f=u==10?Fn:yd,d=Gt(f(n));r=dr(u,d),u==10&&(r=_o[gn(\
+les[e.axes[t].scale].log,f=u==10?Fn:bd,d=Gt(f(n));r=dr(u,d),u==10&&(r=_o[gn(\
 r,_o)]);let p=n,y=r*u;u==10&&(y=_o[gn(y,_o)]);do l.push(p),p=p+r,u==10&&!to.\
 has(p)&&(p=De(p,to.get(r))),p>=y&&(r=p,y=r*u,u==10&&(y=_o[gn(y,_o)]));while(\
 p<=o);return l}function lh(e,t,n,o,r,i,a){let u=e.scales[e.axes[t].scale].as\
 inh,f=o>u?Da(e,t,Ot(u,n),o,r):[u],d=o>=0&&n<=0?[0]:[];return(n<-u?Da(e,t,Ot(\
-u,-o),-n,r):[u]).reverse().map(y=>-y).concat(d,f)}var Fd=/./,uh=/[12357]/,ch\
-=/[125]/,od=/1/,ja=(e,t,n,o)=>e.map((r,i)=>t==4&&r==0||i%o==0&&n.test(r.toEx\
+u,-o),-n,r):[u]).reverse().map(y=>-y).concat(d,f)}var Id=/./,uh=/[12357]/,ch\
+=/[125]/,rd=/1/,ja=(e,t,n,o)=>e.map((r,i)=>t==4&&r==0||i%o==0&&n.test(r.toEx\
 ponential()[r<0?1:0])?r:null);function dh(e,t,n,o,r){let i=e.axes[n],a=i.sca\
-le,l=e.scales[a],u=e.valToPos,f=i._space,d=u(10,a),p=u(9,a)-d>=f?Fd:u(7,a)-d\
->=f?uh:u(5,a)-d>=f?ch:od;if(p==od){let y=lt(u(1,a)-d);if(y<f)return ja(t.sli\
+le,l=e.scales[a],u=e.valToPos,f=i._space,d=u(10,a),p=u(9,a)-d>=f?Id:u(7,a)-d\
+>=f?uh:u(5,a)-d>=f?ch:rd;if(p==rd){let y=lt(u(1,a)-d);if(y<f)return ja(t.sli\
 ce().reverse(),l.distr,p,sn(f/y)).reverse()}return ja(t,l.distr,p,1)}functio\
 n fh(e,t,n,o,r){let i=e.axes[n],a=i.scale,l=i._space,u=e.valToPos,f=lt(u(1,a\
-)-u(2,a));return f<l?ja(t.slice().reverse(),3,Fd,sn(l/f)).reverse():t}functi\
-on mh(e,t,n,o){return o==null?Fa:t==null?"":Ja(t)}var rd={show:!0,scale:"y",\
+)-u(2,a));return f<l?ja(t.slice().reverse(),3,Id,sn(l/f)).reverse():t}functi\
+on mh(e,t,n,o){return o==null?Fa:t==null?"":Ja(t)}var sd={show:!0,scale:"y",\
 stroke:Va,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont\
-:Ed,side:3,grid:Ba,ticks:$d,border:Ad,font:Ga,lineGap:Vd,rotate:0};function \
+:Vd,side:3,grid:Ba,ticks:Ad,border:Ed,font:Ga,lineGap:Fd,rotate:0};function \
 ph(e,t){let n=3+(e||1)*2;return De(n*t,3)}function gh(e,t){let{scale:n,idxs:\
 o}=e.series[0],r=e._data[0],i=e.valToPos(r[o[0]],n,!0),a=e.valToPos(r[o[1]],\
 n,!0),l=lt(a-i),u=e.series[t],f=l/(u.points.space*Se);return o[1]-o[0]<=f}va\
-r sd={scale:null,auto:!0,sorted:0,min:Oe,max:-Oe},Id=(e,t,n,o,r)=>r,id={show\
-:!0,auto:!0,sorted:0,gaps:Id,alpha:1,facets:[tt({},sd,{scale:"x"}),tt({},sd,\
-{scale:"y"})]},ad={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:Id,al\
+r id={scale:null,auto:!0,sorted:0,min:Oe,max:-Oe},qd=(e,t,n,o,r)=>r,ad={show\
+:!0,auto:!0,sorted:0,gaps:qd,alpha:1,facets:[tt({},id,{scale:"x"}),tt({},id,\
+{scale:"y"})]},ld={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:qd,al\
 pha:1,points:{show:gh,filter:null},values:null,min:Oe,max:-Oe,idxs:[],path:n\
-ull,clip:null};function hh(e,t,n,o,r){return n/10}var qd={time:!0,auto:!0,di\
-str:1,log:10,asinh:1,min:null,max:null,dir:1,ori:0},yh=tt({},qd,{time:!1,ori\
-:1}),ld={};function Hd(e,t){let n=ld[e];return n||(n={key:e,plots:[],sub(o){\
+ull,clip:null};function hh(e,t,n,o,r){return n/10}var Hd={time:!0,auto:!0,di\
+str:1,log:10,asinh:1,min:null,max:null,dir:1,ori:0},yh=tt({},Hd,{time:!1,ori\
+:1}),ud={};function Jd(e,t){let n=ud[e];return n||(n={key:e,plots:[],sub(o){\
 n.plots.push(o)},unsub(o){n.plots=n.plots.filter(r=>r!=o)},pub(o,r,i,a,l,u,f\
 ){for(let d=0;d<n.plots.length;d++)n.plots[d]!=r&&n.plots[d].pub(o,r,i,a,l,u\
-,f)}},e!=null&&(ld[e]=n)),n}var pr=1,$a=2;function Po(e,t,n){let o=e.mode,r=\
+,f)}},e!=null&&(ud[e]=n)),n}var pr=1,$a=2;function Po(e,t,n){let o=e.mode,r=\
 e.series[t],i=o==2?e._data[t]:e._data,a=e.scales,l=e.bbox,u=i[0],f=o==2?i[1]\
 :i[t],d=o==2?a[r.facets[0].scale]:a[e.series[0].scale],p=o==2?a[r.facets[1].\
 scale]:a[r.scale],y=l.left,b=l.top,x=l.width,R=l.height,C=e.valToPosH,L=e.va\
-lToPosV;return d.ori==0?n(r,u,f,d,p,C,L,y,b,x,R,Zs,hr,ei,Qd,Wd):n(r,u,f,d,p,\
-L,C,b,y,R,x,Xs,yr,Ya,zd,Bd)}function Ka(e,t){let n=0,o=0,r=_e(e.bands,Qa);fo\
+lToPosV;return d.ori==0?n(r,u,f,d,p,C,L,y,b,x,R,Zs,hr,ei,zd,Bd):n(r,u,f,d,p,\
+L,C,b,y,R,x,Xs,yr,Ya,Wd,Gd)}function Ka(e,t){let n=0,o=0,r=_e(e.bands,Qa);fo\
 r(let i=0;i<r.length;i++){let a=r[i];a.series[0]==t?n=a.dir:a.series[1]==t&&\
 (a.dir==1?o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function bh(e,t,n,o,r\
 ){let i=e.mode,a=e.series[t],l=i==2?a.facets[1].scale:a.scale,u=e.scales[l];\
@@ -1158,32 +1170,32 @@ l[N],f,R,b)),ie=L(y(u[N],d,C,x)),U=L(p(l[ne],f,R,b)),le=L(y(i==1?d.max:d.min\
 s(e,t,n,o,r,i){let a=null;if(e.length>0){a=new Path2D;let l=t==0?ei:Ya,u=n;f\
 or(let p=0;p<e.length;p++){let y=e[p];if(y[1]>y[0]){let b=y[0]-u;b>0&&l(a,u,\
 o,b,o+i),u=y[1]}}let f=n+r-u,d=10;f>0&&l(a,u,o-d/2,f,o+i+d)}return a}functio\
-n vh(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function Ua(\
+n wh(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function Ua(\
 e,t,n,o,r,i,a){let l=[],u=e.length;for(let f=r==1?n:o;f>=n&&f<=o;f+=r)if(t[f\
 ]===null){let p=f,y=f;if(r==1)for(;++f<=o&&t[f]===null;)y=f;else for(;--f>=n\
 &&t[f]===null;)y=f;let b=i(e[p]),x=y==p?b:i(e[y]),R=p-r;b=a<=0&&R>=0&&R<u?i(\
 e[R]):b;let L=y+r;x=a>=0&&L>=0&&L<u?i(e[L]):x,x>=b&&l.push([b,x])}return l}f\
-unction ud(e){return e==0?vd:e==1?at:t=>wo(t,e)}function Jd(e){let t=e==0?Zs\
+unction cd(e){return e==0?vd:e==1?at:t=>vo(t,e)}function Qd(e){let t=e==0?Zs\
 :Xs,n=e==0?(r,i,a,l,u,f)=>{r.arcTo(i,a,l,u,f)}:(r,i,a,l,u,f)=>{r.arcTo(a,i,u\
 ,l,f)},o=e==0?(r,i,a,l,u)=>{r.rect(i,a,l,u)}:(r,i,a,l,u)=>{r.rect(a,i,u,l)};\
 return(r,i,a,l,u,f=0,d=0)=>{f==0&&d==0?o(r,i,a,l,u):(f=hn(f,l/2,u/2),d=hn(d,\
 l/2,u/2),t(r,i+f,a),n(r,i+l,a,i+l,a+u,f),n(r,i+l,a+u,i,a+u,d),n(r,i,a+u,i,a,\
 d),n(r,i,a,i+l,a,f),r.closePath())}}var Zs=(e,t,n)=>{e.moveTo(t,n)},Xs=(e,t,\
 n)=>{e.moveTo(n,t)},hr=(e,t,n)=>{e.lineTo(t,n)},yr=(e,t,n)=>{e.lineTo(n,t)},\
-ei=Jd(0),Ya=Jd(1),Qd=(e,t,n,o,r,i)=>{e.arc(t,n,o,r,i)},zd=(e,t,n,o,r,i)=>{e.\
-arc(n,t,o,r,i)},Wd=(e,t,n,o,r,i,a)=>{e.bezierCurveTo(t,n,o,r,i,a)},Bd=(e,t,n\
-,o,r,i,a)=>{e.bezierCurveTo(n,t,r,o,a,i)};function Gd(e){return(t,n,o,r,i)=>\
+ei=Qd(0),Ya=Qd(1),zd=(e,t,n,o,r,i)=>{e.arc(t,n,o,r,i)},Wd=(e,t,n,o,r,i)=>{e.\
+arc(n,t,o,r,i)},Bd=(e,t,n,o,r,i,a)=>{e.bezierCurveTo(t,n,o,r,i,a)},Gd=(e,t,n\
+,o,r,i,a)=>{e.bezierCurveTo(n,t,r,o,a,i)};function Kd(e){return(t,n,o,r,i)=>\
 Po(t,n,(a,l,u,f,d,p,y,b,x,R,C)=>{let{pxRound:L,points:_}=a,j,N;f.ori==0?(j=Z\
-s,N=Qd):(j=Xs,N=zd);let ne=De(_.width*Se,3),F=(_.size-_.width)/2*Se,ie=De(F*\
+s,N=zd):(j=Xs,N=Wd);let ne=De(_.width*Se,3),F=(_.size-_.width)/2*Se,ie=De(F*\
 2,3),U=new Path2D,le=new Path2D,{left:Y,top:D,width:X,height:E}=t.bbox;ei(le\
 ,Y-ie,D-ie,X+ie*2,E+ie*2);let oe=K=>{if(u[K]!=null){let pe=L(p(l[K],f,R,b)),\
 G=L(y(u[K],d,C,x));j(U,pe+F,G),N(U,pe,G,F,0,Js*2)}};if(i)i.forEach(oe);else \
 for(let K=o;K<=r;K++)oe(K);return{stroke:ne>0?U:null,fill:U,clip:le,flags:pr\
-|$a}})}function Kd(e){return(t,n,o,r,i,a)=>{o!=r&&(i!=o&&a!=o&&e(t,n,o),i!=r\
-&&a!=r&&e(t,n,r),e(t,n,a))}}var wh=Kd(hr),_h=Kd(yr);function Ud(e){let t=_e(\
+|$a}})}function Ud(e){return(t,n,o,r,i,a)=>{o!=r&&(i!=o&&a!=o&&e(t,n,o),i!=r\
+&&a!=r&&e(t,n,r),e(t,n,a))}}var vh=Ud(hr),_h=Ud(yr);function Yd(e){let t=_e(\
 e?.alignGaps,0);return(n,o,r,i)=>Po(n,o,(a,l,u,f,d,p,y,b,x,R,C)=>{[r,i]=Bs(u\
 ,r,i);let L=a.pxRound,_=E=>L(p(E,f,R,b)),j=E=>L(y(E,d,C,x)),N,ne;f.ori==0?(N\
-=hr,ne=wh):(N=yr,ne=_h);let F=f.dir*(f.ori==0?1:-1),ie={stroke:new Path2D,fi\
+=hr,ne=vh):(N=yr,ne=_h);let F=f.dir*(f.ori==0?1:-1),ie={stroke:new Path2D,fi\
 ll:null,clip:null,band:null,gaps:null,flags:pr},U=ie.stroke,le=!1;if(i-r>=R*\
 4){let E=Q=>n.posToVal(Q,f.key,!0),oe=null,K=null,pe,G,Dt,Fe=_(l[F==1?r:i]),\
 be=_(l[r]),Re=_(l[i]),ce=E(F==1?be+1:Re-1);for(let Q=F==1?r:i;Q>=r&&Q<=i;Q+=\
@@ -1211,7 +1223,7 @@ i,a,f.min,f.max,Dt),ce=U(Re);le(be,G,ce),le(be,pe,ce)}if(!f.spanGaps){let be\
 =[];be.push(...Ua(d,p,l,u,X,ie,o));let Re=f.width*Se/2,ce=n||t==1?Re:-Re,Q=n\
 ||t==-1?-Re:Re;be.forEach(nt=>{nt[0]+=ce,nt[1]+=Q}),Y.gaps=be=f.gaps(i,a,l,u\
 ,be),Y.clip=Ys(be,y.ori,C,L,_,j)}return Fe!=0&&(Y.band=Fe==2?[In(i,a,l,u,D,-\
-1),In(i,a,l,u,D,1)]:In(i,a,l,u,D,Fe)),Y})}function cd(e,t,n,o,r,i,a=Oe){if(e\
+1),In(i,a,l,u,D,1)]:In(i,a,l,u,D,Fe)),Y})}function dd(e,t,n,o,r,i,a=Oe){if(e\
 .length>1){let l=null;for(let u=0,f=1/0;u<e.length;u++)if(t[u]!==void 0){if(\
 l!=null){let d=lt(e[u]-e[l]);d<f&&(f=d,a=lt(n(e[u],o,r,i)-n(e[l],o,r,i)))}l=\
 u}}return a}function kh(e){e=e||Ur;let t=_e(e.size,[.6,Oe,1]),n=e.align||0,o\
@@ -1220,7 +1232,7 @@ a=1-t[0],l=_e(t[1],Oe),u=_e(t[2],1),f=_e(e.disp,Ur),d=_e(e.each,b=>{}),{fill\
 :p,stroke:y}=f;return(b,x,R,C)=>Po(b,x,(L,_,j,N,ne,F,ie,U,le,Y,D)=>{let X=L.\
 pxRound,E=n,oe=o*Se,K=l*Se,pe=u*Se,G,Dt;N.ori==0?[G,Dt]=i(b,x):[Dt,G]=i(b,x)\
 ;let Fe=N.dir*(N.ori==0?1:-1),be=N.ori==0?ei:Ya,Re=N.ori==0?d:(I,je,ot,Lo,so\
-,vn,io)=>{d(I,je,ot,so,Lo,io,vn)},ce=_e(b.bands,Qa).find(I=>I.series[0]==x),\
+,wn,io)=>{d(I,je,ot,so,Lo,io,wn)},ce=_e(b.bands,Qa).find(I=>I.series[0]==x),\
 Q=ce!=null?ce.dir:0,nt=L.fillTo(b,x,L.min,L.max,Q),Pt=X(ie(nt,ne,D,le)),Ie,P\
 e,an,Vt=Y,Qe=X(L.width*Se),bn=!1,Nn=null,Ut=null,qn=null,Ro=null;p!=null&&(Q\
 e==0||y!=null)&&(bn=!0,Nn=p.values(b,x,R,C),Ut=new Map,new Set(Nn).forEach(I\
@@ -1228,7 +1240,7 @@ e==0||y!=null)&&(bn=!0,Nn=p.values(b,x,R,C),Ut=new Map,new Set(Nn).forEach(I\
 w Set(qn).forEach(I=>{I!=null&&Ro.set(I,new Path2D)})));let{x0:No,size:xr}=f\
 ;if(No!=null&&xr!=null){E=1,_=No.values(b,x,R,C),No.unit==2&&(_=_.map(ot=>b.\
 posToVal(U+ot*Y,N.key,!0)));let I=xr.values(b,x,R,C);xr.unit==2?Pe=I[0]*Y:Pe\
-=F(I[0],N,Y,U)-F(0,N,Y,U),Vt=cd(_,j,F,N,Y,U,Vt),an=Vt-Pe+oe}else Vt=cd(_,j,F\
+=F(I[0],N,Y,U)-F(0,N,Y,U),Vt=dd(_,j,F,N,Y,U,Vt),an=Vt-Pe+oe}else Vt=dd(_,j,F\
 ,N,Y,U,Vt),an=Vt*a+oe,Pe=Vt-an;an<1&&(an=0),Qe>=Pe/2&&(Qe=0),an<5&&(X=vd);le\
 t is=an>0,oo=Vt-an-(is?Qe:0);Pe=X(Oa(oo,pe,K)),Ie=(E==0?Pe/2:E==Fe?0:Pe)-E*F\
 e*((E==0?oe/2:0)+(is?Qe/2:0));let Ct={stroke:null,fill:null,clip:null,band:n\
@@ -1237,15 +1249,15 @@ e.series[1]];else{let{y0:I,y1:je}=f;I!=null&&je!=null&&(j=je.values(b,x,R,C)\
 ,Tn=I.values(b,x,R,C))}let ro=G*Pe,ue=Dt*Pe;for(let I=Fe==1?R:C;I>=R&&I<=C;I\
 +=Fe){let je=j[I];if(je==null)continue;if(Tn!=null){let jt=Tn[I]??0;if(je-jt\
 ==0)continue;Pt=ie(jt,ne,D,le)}let ot=N.distr!=2||f!=null?_[I]:I,Lo=F(ot,N,Y\
-,U),so=ie(_e(je,nt),ne,D,le),vn=X(Lo-Ie),io=X(Ot(so,Pt)),Ft=X(hn(so,Pt)),Yt=\
+,U),so=ie(_e(je,nt),ne,D,le),wn=X(Lo-Ie),io=X(Ot(so,Pt)),Ft=X(hn(so,Pt)),Yt=\
 io-Ft;if(je!=null){let jt=je<0?ue:ro,ln=je<0?ro:ue;bn?(Qe>0&&qn[I]!=null&&be\
-(Ro.get(qn[I]),vn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-Qe),jt,ln),Nn[I]!=null&&be(Ut.get(N\
-n[I]),vn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-Qe),jt,ln)):be(To,vn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-\
-Qe),jt,ln),Re(b,x,I,vn-Qe/2,Ft,Pe+Qe,Yt)}}return Qe>0?Ct.stroke=bn?Ro:To:bn|\
+(Ro.get(qn[I]),wn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-Qe),jt,ln),Nn[I]!=null&&be(Ut.get(N\
+n[I]),wn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-Qe),jt,ln)):be(To,wn,Ft+Gt(Qe/2),Pe,Ot(0,Yt-\
+Qe),jt,ln),Re(b,x,I,wn-Qe/2,Ft,Pe+Qe,Yt)}}return Qe>0?Ct.stroke=bn?Ro:To:bn|\
 |(Ct._fill=L.width==0?L._fill:L._stroke??L._fill,Ct.width=0),Ct.fill=bn?Ut:T\
 o,Ct})}function Sh(e,t){let n=_e(t?.alignGaps,0);return(o,r,i,a)=>Po(o,r,(l,\
 u,f,d,p,y,b,x,R,C,L)=>{[i,a]=Bs(f,i,a);let _=l.pxRound,j=G=>_(y(G,d,C,x)),N=\
-G=>_(b(G,p,L,R)),ne,F,ie;d.ori==0?(ne=Zs,ie=hr,F=Wd):(ne=Xs,ie=yr,F=Bd);let \
+G=>_(b(G,p,L,R)),ne,F,ie;d.ori==0?(ne=Zs,ie=hr,F=Bd):(ne=Xs,ie=yr,F=Gd);let \
 U=d.dir*(d.ori==0?1:-1),le=j(u[U==1?i:a]),Y=le,D=[],X=[];for(let G=U==1?i:a;\
 G>=i&&G<=a;G+=U)if(f[G]!=null){let Fe=u[G],be=j(Fe);D.push(Y=be),X.push(N(f[\
 G]))}let E={stroke:e(D,X,ne,ie,F,_),fill:null,clip:null,band:null,gaps:null,\
@@ -1261,233 +1273,233 @@ nction Ch(e,t,n,o,r,i){let a=e.length;if(a<2)return null;let l=new Path2D;if\
 !=f[y]>0?u[y]=0:(u[y]=3*(p[y-1]+p[y])/((2*p[y]+p[y-1])/f[y-1]+(p[y]+2*p[y-1]\
 )/f[y]),isFinite(u[y])||(u[y]=0));u[a-1]=f[a-2];for(let y=0;y<a-1;y++)r(l,e[\
 y]+p[y]/3,t[y]+u[y]*p[y]/3,e[y+1]-p[y]/3,t[y+1]-u[y+1]*p[y]/3,e[y+1],t[y+1])\
-}return l}var Aa=new Set;function dd(){for(let e of Aa)e.syncRect(!0)}gr&&(k\
-o(ig,cr,dd),ko(ag,cr,dd,!0),ko(Qs,cr,()=>{xt.pxRatio=Se}));var Mh=Ud(),Rh=Gd\
-();function fd(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].conca\
+}return l}var Aa=new Set;function fd(){for(let e of Aa)e.syncRect(!0)}gr&&(k\
+o(ig,cr,fd),ko(ag,cr,fd,!0),ko(Qs,cr,()=>{xt.pxRatio=Se}));var Mh=Yd(),Rh=Kd\
+();function md(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].conca\
 t(e.slice(1))).map((i,a)=>Ea(i,a,t,n))}function Nh(e,t){return e.map((n,o)=>\
-o==0?{}:tt({},t,n))}function Ea(e,t,n,o){return tt({},t==0?n:o,e)}function Y\
-d(e,t,n){return t==null?fr:[t,n]}var Th=Yd;function Lh(e,t,n){return t==null\
-?fr:zs(t,n,Ha,!0)}function Zd(e,t,n,o){return t==null?fr:Gs(t,n,e.scales[o].\
-log,!1)}var Oh=Zd;function Xd(e,t,n,o){return t==null?fr:qa(t,n,e.scales[o].\
-log,!1)}var Dh=Xd;function jh(e,t,n,o,r){let i=Ot(Qc(e),Qc(t)),a=t-e,l=gn(r/\
+o==0?{}:tt({},t,n))}function Ea(e,t,n,o){return tt({},t==0?n:o,e)}function Z\
+d(e,t,n){return t==null?fr:[t,n]}var Th=Zd;function Lh(e,t,n){return t==null\
+?fr:zs(t,n,Ha,!0)}function Xd(e,t,n,o){return t==null?fr:Gs(t,n,e.scales[o].\
+log,!1)}var Oh=Xd;function ef(e,t,n,o){return t==null?fr:qa(t,n,e.scales[o].\
+log,!1)}var Dh=ef;function jh(e,t,n,o,r){let i=Ot(zc(e),zc(t)),a=t-e,l=gn(r/\
 o*a,n);do{let u=n[l],f=o*u/a;if(f>=r&&i+(u<5?to.get(u):0)<=17)return[u,f]}wh\
-ile(++l<n.length);return[0,0]}function md(e){let t,n;return e=e.replace(/(\\\
+ile(++l<n.length);return[0,0]}function pd(e){let t,n;return e=e.replace(/(\\\
 d+)px/,(o,r)=>(t=at((n=+r)*Se))+"px"),[e,t,n]}function $h(e){e.show&&[e.font\
 ,e.labelFont].forEach(t=>{let n=De(t[2]*Se,1);t[0]=t[0].replace(/[0-9.]+px/,\
 n+"px"),t[1]=n})}function xt(e,t,n){let o={mode:_e(e.mode,1)},r=o.mode;funct\
-ion i(c,m,g,h){let v=m.valToPct(c);return h+g*(m.dir==-1?1-v:v)}function a(c\
-,m,g,h){let v=m.valToPct(c);return h+g*(m.dir==-1?v:1-v)}function l(c,m,g,h)\
+ion i(c,m,g,h){let w=m.valToPct(c);return h+g*(m.dir==-1?1-w:w)}function a(c\
+,m,g,h){let w=m.valToPct(c);return h+g*(m.dir==-1?w:1-w)}function l(c,m,g,h)\
 {return m.ori==0?i(c,m,g,h):a(c,m,g,h)}o.valToPosH=i,o.valToPosV=a;let u=!1;\
 o.status=0;let f=o.root=rn(Hp);if(e.id!=null&&(f.id=e.id),Bt(f,e.class),e.ti\
 tle){let c=rn(zp,f);c.textContent=e.title}let d=pn("canvas"),p=o.ctx=d.getCo\
 ntext("2d"),y=rn(Wp,f);ko("click",y,c=>{c.target===x&&($e!=Ho||qe!=Jo)&&bt.c\
 lick(o,c)},!0);let b=o.under=rn(Bp,y);y.appendChild(d);let x=o.over=rn(Gp,y)\
-;e=mr(e);let R=+_e(e.pxAlign,1),C=ud(R);(e.plugins||[]).forEach(c=>{c.opts&&\
-(e=c.opts(o,e)||e)});let L=e.ms||.001,_=o.series=r==1?fd(e.series||[],nd,ad,\
-!1):Nh(e.series||[null],id),j=o.axes=fd(e.axes||[],td,rd,!0),N=o.scales={},n\
+;e=mr(e);let R=+_e(e.pxAlign,1),C=cd(R);(e.plugins||[]).forEach(c=>{c.opts&&\
+(e=c.opts(o,e)||e)});let L=e.ms||.001,_=o.series=r==1?md(e.series||[],od,ld,\
+!1):Nh(e.series||[null],ad),j=o.axes=md(e.axes||[],nd,sd,!0),N=o.scales={},n\
 e=o.bands=e.bands||[];ne.forEach(c=>{c.fill=me(c.fill||null),c.dir=_e(c.dir,\
 -1)});let F=r==2?_[1].facets[0].scale:_[0].scale,ie={axes:Om,series:Mm},U=(e\
 .drawOrder||["axes","series"]).map(c=>ie[c]);function le(c){let m=c.distr==3\
 ?g=>Fn(g>0?g:c.clamp(o,g,c.min,c.max,c.key)):c.distr==4?g=>Sa(g,c.asinh):c.d\
-istr==100?g=>c.fwd(g):g=>g;return g=>{let h=m(g),{_min:v,_max:w}=c,P=w-v;ret\
-urn(h-v)/P}}function Y(c){let m=N[c];if(m==null){let g=(e.scales||Ur)[c]||Ur\
+istr==100?g=>c.fwd(g):g=>g;return g=>{let h=m(g),{_min:w,_max:v}=c,P=v-w;ret\
+urn(h-w)/P}}function Y(c){let m=N[c];if(m==null){let g=(e.scales||Ur)[c]||Ur\
 ;if(g.from!=null){Y(g.from);let h=tt({},N[g.from],g,{key:c});h.valToPct=le(h\
-),N[c]=h}else{m=N[c]=tt({},c==F?qd:yh,g),m.key=c;let h=m.time,v=m.range,w=eo\
-(v);if((c!=F||r==2&&!h)&&(w&&(v[0]==null||v[1]==null)&&(v={min:v[0]==null?qc\
-:{mode:1,hard:v[0],soft:v[0]},max:v[1]==null?qc:{mode:1,hard:v[1],soft:v[1]}\
-},w=!1),!w&&Us(v))){let P=v;v=(T,O,$)=>O==null?fr:zs(O,$,P)}m.range=me(v||(h\
-?Th:c==F?m.distr==3?Oh:m.distr==4?Dh:Yd:m.distr==3?Zd:m.distr==4?Xd:Lh)),m.a\
-uto=me(w?!1:m.auto),m.clamp=me(m.clamp||hh),m._min=m._max=null,m.valToPct=le\
+),N[c]=h}else{m=N[c]=tt({},c==F?Hd:yh,g),m.key=c;let h=m.time,w=m.range,v=eo\
+(w);if((c!=F||r==2&&!h)&&(v&&(w[0]==null||w[1]==null)&&(w={min:w[0]==null?Hc\
+:{mode:1,hard:w[0],soft:w[0]},max:w[1]==null?Hc:{mode:1,hard:w[1],soft:w[1]}\
+},v=!1),!v&&Us(w))){let P=w;w=(T,O,$)=>O==null?fr:zs(O,$,P)}m.range=me(w||(h\
+?Th:c==F?m.distr==3?Oh:m.distr==4?Dh:Zd:m.distr==3?Xd:m.distr==4?ef:Lh)),m.a\
+uto=me(v?!1:m.auto),m.clamp=me(m.clamp||hh),m._min=m._max=null,m.valToPct=le\
 (m)}}}Y("x"),Y("y"),r==1&&_.forEach(c=>{Y(c.scale)}),j.forEach(c=>{Y(c.scale\
 )});for(let c in e.scales)Y(c);let D=N[F],X=D.distr,E,oe;D.ori==0?(Bt(f,Jp),\
 E=i,oe=a):(Bt(f,Qp),E=a,oe=i);let K={};for(let c in N){let m=N[c];(m.min!=nu\
 ll||m.max!=null)&&(K[c]={min:m.min,max:m.max},m.min=m.max=null)}let pe=e.tzD\
-ate||(c=>new Date(at(c/L))),G=e.fmtDate||za,Dt=L==1?Jg(pe):Wg(pe),Fe=Zc(pe,Y\
-c(L==1?Hg:zg,G)),be=ed(pe,Xc(Gg,G)),Re=[],ce=o.legend=tt({},Yg,e.legend),Q=o\
+ate||(c=>new Date(at(c/L))),G=e.fmtDate||za,Dt=L==1?Jg(pe):Wg(pe),Fe=Xc(pe,Z\
+c(L==1?Hg:zg,G)),be=td(pe,ed(Gg,G)),Re=[],ce=o.legend=tt({},Yg,e.legend),Q=o\
 .cursor=tt({},oh,{drag:{y:r==2}},e.cursor),nt=ce.show,Pt=Q.show,Ie=ce.marker\
 s;ce.idxs=Re,Ie.width=me(Ie.width),Ie.dash=me(Ie.dash),Ie.stroke=me(Ie.strok\
 e),Ie.fill=me(Ie.fill);let Pe,an,Vt,Qe=[],bn=[],Nn,Ut=!1,qn={};if(ce.live){l\
 et c=_[1]?_[1].values:null;Ut=c!=null,Nn=Ut?c(o,1,0):{_:0};for(let m in Nn)q\
 n[m]=Fa}if(nt)if(Pe=pn("table",eg,f),Vt=pn("tbody",null,Pe),ce.mount(o,Pe),U\
 t){an=pn("thead",null,Pe,Vt);let c=pn("tr",null,an);pn("th",null,c);for(var \
-Ro in Nn)pn("th",Rc,c).textContent=Ro}else Bt(Pe,ng),ce.live&&Bt(Pe,tg);let \
+Ro in Nn)pn("th",Nc,c).textContent=Ro}else Bt(Pe,ng),ce.live&&Bt(Pe,tg);let \
 No={show:!0},xr={show:!1};function is(c,m){if(m==0&&(Ut||!ce.live||r==2))ret\
 urn fr;let g=[],h=pn("tr",og,Vt,Vt.childNodes[m]);Bt(h,c.class),c.show||Bt(h\
-,xo);let v=pn("th",null,h);if(Ie.show){let T=rn(rg,v);if(m>0){let O=Ie.width\
+,xo);let w=pn("th",null,h);if(Ie.show){let T=rn(rg,w);if(m>0){let O=Ie.width\
 (o,m);O&&(T.style.border=O+"px "+Ie.dash(o,m)+" "+Ie.stroke(o,m)),T.style.ba\
-ckground=Ie.fill(o,m)}}let w=rn(Rc,v);c.label instanceof HTMLElement?w.appen\
-dChild(c.label):w.textContent=c.label,m>0&&(Ie.show||(w.style.color=c.width>\
-0?Ie.stroke(o,m):Ie.fill(o,m)),Ct("click",v,T=>{if(Q._lock)return;lo(T);let \
+ckground=Ie.fill(o,m)}}let v=rn(Nc,w);c.label instanceof HTMLElement?v.appen\
+dChild(c.label):v.textContent=c.label,m>0&&(Ie.show||(v.style.color=c.width>\
+0?Ie.stroke(o,m):Ie.fill(o,m)),Ct("click",w,T=>{if(Q._lock)return;lo(T);let \
 O=_.indexOf(c);if((T.ctrlKey||T.metaKey)!=ce.isolate){let $=_.some((V,q)=>q>\
 0&&q!=O&&V.show);_.forEach((V,q)=>{q>0&&_n(q,$?q==O?No:xr:No,!0,et.setSeries\
-)})}else _n(O,{show:!c.show},!0,et.setSeries)},!1),Do&&Ct(Oc,v,T=>{Q._lock||\
+)})}else _n(O,{show:!c.show},!0,et.setSeries)},!1),Do&&Ct(Dc,w,T=>{Q._lock||\
 (lo(T),_n(_.indexOf(c),zo,!0,et.setSeries))},!1));for(var P in Nn){let T=pn(\
 "td",sg,h);T.textContent="--",g.push(T)}return[h,g]}let oo=new Map;function \
-Ct(c,m,g,h=!0){let v=oo.get(m)||{},w=Q.bind[c](o,m,g,h);w&&(ko(c,m,v[c]=w),o\
-o.set(m,v))}function To(c,m,g){let h=oo.get(m)||{};for(let v in h)(c==null||\
-v==c)&&(La(v,m,h[v]),delete h[v]);c==null&&oo.delete(m)}let Tn=0,ro=0,ue=0,I\
-=0,je=0,ot=0,Lo=je,so=ot,vn=ue,io=I,Ft=0,Yt=0,jt=0,ln=0;o.bbox={};let Pi=!1,\
+Ct(c,m,g,h=!0){let w=oo.get(m)||{},v=Q.bind[c](o,m,g,h);v&&(ko(c,m,w[c]=v),o\
+o.set(m,w))}function To(c,m,g){let h=oo.get(m)||{};for(let w in h)(c==null||\
+w==c)&&(La(w,m,h[w]),delete h[w]);c==null&&oo.delete(m)}let Tn=0,ro=0,ue=0,I\
+=0,je=0,ot=0,Lo=je,so=ot,wn=ue,io=I,Ft=0,Yt=0,jt=0,ln=0;o.bbox={};let Pi=!1,\
 as=!1,Oo=!1,ao=!1,ls=!1,Zt=!1;function Ci(c,m,g){(g||c!=o.width||m!=o.height\
-)&&vl(c,m),Vo(!1),Oo=!0,as=!0,Fo()}function vl(c,m){o.width=Tn=ue=c,o.height\
-=ro=I=m,je=ot=0,wm(),_m();let g=o.bbox;Ft=g.left=wo(je*Se,.5),Yt=g.top=wo(ot\
-*Se,.5),jt=g.width=wo(ue*Se,.5),ln=g.height=wo(I*Se,.5)}let ym=3;function bm\
-(){let c=!1,m=0;for(;!c;){m++;let g=Tm(m),h=Lm(m);c=m==ym||g&&h,c||(vl(o.wid\
-th,o.height),as=!0)}}function vm({width:c,height:m}){Ci(c,m)}o.setSize=vm;fu\
-nction wm(){let c=!1,m=!1,g=!1,h=!1;j.forEach((v,w)=>{if(v.show&&v._show){le\
-t{side:P,_size:T}=v,O=P%2,$=v.label!=null?v.labelSize:0,V=T+$;V>0&&(O?(ue-=V\
+)&&wl(c,m),Vo(!1),Oo=!0,as=!0,Fo()}function wl(c,m){o.width=Tn=ue=c,o.height\
+=ro=I=m,je=ot=0,vm(),_m();let g=o.bbox;Ft=g.left=vo(je*Se,.5),Yt=g.top=vo(ot\
+*Se,.5),jt=g.width=vo(ue*Se,.5),ln=g.height=vo(I*Se,.5)}let ym=3;function bm\
+(){let c=!1,m=0;for(;!c;){m++;let g=Tm(m),h=Lm(m);c=m==ym||g&&h,c||(wl(o.wid\
+th,o.height),as=!0)}}function wm({width:c,height:m}){Ci(c,m)}o.setSize=wm;fu\
+nction vm(){let c=!1,m=!1,g=!1,h=!1;j.forEach((w,v)=>{if(w.show&&w._show){le\
+t{side:P,_size:T}=w,O=P%2,$=w.label!=null?w.labelSize:0,V=T+$;V>0&&(O?(ue-=V\
 ,P==3?(je+=V,h=!0):g=!0):(I-=V,P==0?(ot+=V,c=!0):m=!0))}}),uo[0]=c,uo[1]=g,u\
 o[2]=m,uo[3]=h,ue-=Hn[1]+Hn[3],je+=Hn[3],I-=Hn[2]+Hn[0],ot+=Hn[0]}function _\
-m(){let c=je+ue,m=ot+I,g=je,h=ot;function v(w,P){switch(w){case 1:return c+=\
+m(){let c=je+ue,m=ot+I,g=je,h=ot;function w(v,P){switch(v){case 1:return c+=\
 P,c-P;case 2:return m+=P,m-P;case 3:return g-=P,g+P;case 0:return h-=P,h+P}}\
-j.forEach((w,P)=>{if(w.show&&w._show){let T=w.side;w._pos=v(T,w._size),w.lab\
-el!=null&&(w._lpos=v(T,w.labelSize))}})}if(Q.dataIdx==null){let c=Q.hover,m=\
+j.forEach((v,P)=>{if(v.show&&v._show){let T=v.side;v._pos=w(T,v._size),v.lab\
+el!=null&&(v._lpos=w(T,v.labelSize))}})}if(Q.dataIdx==null){let c=Q.hover,m=\
 c.skip=new Set(c.skip??[]);m.add(void 0);let g=c.prox=me(c.prox),h=c.bias??=\
-0;Q.dataIdx=(v,w,P,T)=>{if(w==0)return P;let O=P,$=g(v,w,P,T)??Oe,V=$>=0&&$<\
-Oe,q=D.ori==0?ue:I,se=Q.left,xe=t[0],ve=t[w];if(m.has(ve[P])){O=null;let de=\
-null,ee=null,z;if(h==0||h==-1)for(z=P;de==null&&z-- >0;)m.has(ve[z])||(de=z)\
-;if(h==0||h==1)for(z=P;ee==null&&z++<ve.length;)m.has(ve[z])||(ee=z);if(de!=\
+0;Q.dataIdx=(w,v,P,T)=>{if(v==0)return P;let O=P,$=g(w,v,P,T)??Oe,V=$>=0&&$<\
+Oe,q=D.ori==0?ue:I,se=Q.left,xe=t[0],we=t[v];if(m.has(we[P])){O=null;let de=\
+null,ee=null,z;if(h==0||h==-1)for(z=P;de==null&&z-- >0;)m.has(we[z])||(de=z)\
+;if(h==0||h==1)for(z=P;ee==null&&z++<we.length;)m.has(we[z])||(ee=z);if(de!=\
 null||ee!=null)if(V){let Ee=de==null?-1/0:E(xe[de],D,q,0),Be=ee==null?1/0:E(\
 xe[ee],D,q,0),pt=se-Ee,Ne=Be-se;pt<=Ne?pt<=$&&(O=de):Ne<=$&&(O=ee)}else O=ee\
 ==null?de:de==null?ee:P-de<=ee-P?de:ee}else V&&lt(se-E(xe[P],D,q,0))>$&&(O=n\
 ull);return O}}let lo=c=>{Q.event=c};Q.idxs=Re,Q._lock=!1;let kt=Q.points;kt\
 .show=me(kt.show),kt.size=me(kt.size),kt.stroke=me(kt.stroke),kt.width=me(kt\
-.width),kt.fill=me(kt.fill);let wn=o.focus=tt({},e.focus||{alpha:.3},Q.focus\
-),Do=wn.prox>=0,jo=Do&&kt.one,Xt=[],$o=[],Ao=[];function wl(c,m){let g=kt.sh\
+.width),kt.fill=me(kt.fill);let vn=o.focus=tt({},e.focus||{alpha:.3},Q.focus\
+),Do=vn.prox>=0,jo=Do&&kt.one,Xt=[],$o=[],Ao=[];function vl(c,m){let g=kt.sh\
 ow(o,m);if(g instanceof HTMLElement)return Bt(g,Xp),Bt(g,c.class),Cn(g,-10,-\
 10,ue,I),x.insertBefore(g,Xt[m]),g}function _l(c,m){if(r==1||m>0){let g=r==1\
-&&N[c.scale].time,h=c.value;c.value=g?Bc(h)?ed(pe,Xc(h,G)):h||be:h||mh,c.lab\
+&&N[c.scale].time,h=c.value;c.value=g?Gc(h)?td(pe,ed(h,G)):h||be:h||mh,c.lab\
 el=c.label||(g?sh:rh)}if(jo||m>0){c.width=c.width==null?1:c.width,c.paths=c.\
 paths||Mh||yg,c.fillTo=me(c.fillTo||bh),c.pxAlign=+_e(c.pxAlign,R),c.pxRound\
-=ud(c.pxAlign),c.stroke=me(c.stroke||null),c.fill=me(c.fill||null),c._stroke\
+=cd(c.pxAlign),c.stroke=me(c.stroke||null),c.fill=me(c.fill||null),c._stroke\
 =c._fill=c._paths=c._focus=null;let g=ph(Ot(1,c.width),1),h=c.points=tt({},{\
 size:g,width:Ot(1,g*.2),stroke:c.stroke,space:g*2,paths:Rh,_stroke:null,_fil\
 l:null},c.points);h.show=me(h.show),h.filter=me(h.filter),h.fill=me(h.fill),\
 h.stroke=me(h.stroke),h.paths=me(h.paths),h.pxAlign=c.pxAlign}if(nt){let g=i\
 s(c,m);Qe.splice(m,0,g[0]),bn.splice(m,0,g[1]),ce.values.push(null)}if(Pt){R\
-e.splice(m,0,null);let g=null;jo?m==0&&(g=wl(c,m)):m>0&&(g=wl(c,m)),Xt.splic\
+e.splice(m,0,null);let g=null;jo?m==0&&(g=vl(c,m)):m>0&&(g=vl(c,m)),Xt.splic\
 e(m,0,g),$o.splice(m,0,0),Ao.splice(m,0,0)}mt("addSeries",m)}function xm(c,m\
-){m=m??_.length,c=r==1?Ea(c,m,nd,ad):Ea(c,m,{},id),_.splice(m,0,c),_l(_[m],m\
+){m=m??_.length,c=r==1?Ea(c,m,od,ld):Ea(c,m,{},ad),_.splice(m,0,c),_l(_[m],m\
 )}o.addSeries=xm;function km(c){if(_.splice(c,1),nt){ce.values.splice(c,1),b\
 n.splice(c,1);let m=Qe.splice(c,1)[0];To(null,m.firstChild),m.remove()}Pt&&(\
 Re.splice(c,1),Xt.splice(c,1)[0].remove(),$o.splice(c,1),Ao.splice(c,1)),mt(\
 "delSeries",c)}o.delSeries=km;let uo=[!1,!1,!1,!1];function Sm(c,m){if(c._sh\
 ow=c.show,c.show){let g=c.side%2,h=N[c.scale];h==null&&(c.scale=g?_[1].scale\
-:F,h=N[c.scale]);let v=h.time;c.size=me(c.size),c.space=me(c.space),c.rotate\
-=me(c.rotate),eo(c.incrs)&&c.incrs.forEach(P=>{!to.has(P)&&to.set(P,xd(P))})\
-,c.incrs=me(c.incrs||(h.distr==2?Fg:v?L==1?qg:Qg:_o)),c.splits=me(c.splits||\
-(v&&h.distr==1?Dt:h.distr==3?Da:h.distr==4?lh:ah)),c.stroke=me(c.stroke),c.g\
+:F,h=N[c.scale]);let w=h.time;c.size=me(c.size),c.space=me(c.space),c.rotate\
+=me(c.rotate),eo(c.incrs)&&c.incrs.forEach(P=>{!to.has(P)&&to.set(P,kd(P))})\
+,c.incrs=me(c.incrs||(h.distr==2?Fg:w?L==1?qg:Qg:_o)),c.splits=me(c.splits||\
+(w&&h.distr==1?Dt:h.distr==3?Da:h.distr==4?lh:ah)),c.stroke=me(c.stroke),c.g\
 rid.stroke=me(c.grid.stroke),c.ticks.stroke=me(c.ticks.stroke),c.border.stro\
-ke=me(c.border.stroke);let w=c.values;c.values=eo(w)&&!eo(w[0])?me(w):v?eo(w\
-)?Zc(pe,Yc(w,G)):Bc(w)?Bg(pe,w):w||Fe:w||ih,c.filter=me(c.filter||(h.distr>=\
-3&&h.log==10?dh:h.distr==3&&h.log==2?fh:wd)),c.font=md(c.font),c.labelFont=m\
+ke=me(c.border.stroke);let v=c.values;c.values=eo(v)&&!eo(v[0])?me(v):w?eo(v\
+)?Xc(pe,Zc(v,G)):Gc(v)?Bg(pe,v):v||Fe:v||ih,c.filter=me(c.filter||(h.distr>=\
+3&&h.log==10?dh:h.distr==3&&h.log==2?fh:_d)),c.font=pd(c.font),c.labelFont=p\
 d(c.labelFont),c._size=c.size(o,null,m,0),c._space=c._rotate=c._incrs=c._fou\
 nd=c._splits=c._values=null,c._size>0&&(uo[m]=!0,c._el=rn(Kp,y))}}function k\
-r(c,m,g,h){let[v,w,P,T]=g,O=m%2,$=0;return O==0&&(T||w)&&($=m==0&&!v||m==2&&\
-!P?at(td.size/3):0),O==1&&(v||P)&&($=m==1&&!w||m==3&&!T?at(rd.size/2):0),$}l\
+r(c,m,g,h){let[w,v,P,T]=g,O=m%2,$=0;return O==0&&(T||v)&&($=m==0&&!w||m==2&&\
+!P?at(nd.size/3):0),O==1&&(w||P)&&($=m==1&&!v||m==3&&!T?at(sd.size/2):0),$}l\
 et xl=o.padding=(e.padding||[kr,kr,kr,kr]).map(c=>me(_e(c,kr))),Hn=o._paddin\
 g=xl.map((c,m)=>c(o,m,uo,0)),yt,ut=null,ct=null,us=r==1?_[0].idxs:null,un=nu\
 ll,Sr=!1;function kl(c,m){if(t=c??[],o.data=o._data=t,r==2){yt=0;for(let g=1\
 ;g<_.length;g++)yt+=t[g][0].length}else{t.length==0&&(o.data=o._data=t=[[]])\
 ,un=t[0],yt=un.length;let g=t;if(X==2){g=t.slice();let h=g[0]=Array(yt);for(\
-let v=0;v<yt;v++)h[v]=v}o._data=t=g}if(Vo(!0),mt("setData"),X==2&&(Oo=!0),m!\
+let w=0;w<yt;w++)h[w]=w}o._data=t=g}if(Vo(!0),mt("setData"),X==2&&(Oo=!0),m!\
 ==!1){let g=D;g.auto(o,Sr)?Mi():Qn(F,g.min,g.max),ao=ao||Q.left>=0,Zt=!0,Fo(\
 )}}o.setData=kl;function Mi(){Sr=!0;let c,m;r==1&&(yt>0?(ut=us[0]=0,ct=us[1]\
 =yt-1,c=t[0][ut],m=t[0][ct],X==2?(c=ut,m=ct):c==m&&(X==3?[c,m]=Gs(c,c,D.log,\
 !1):X==4?[c,m]=qa(c,c,D.log,!1):D.time?m=c+at(86400/L):[c,m]=zs(c,m,Ha,!0)))\
 :(ut=us[0]=c=null,ct=us[1]=m=null)),Qn(F,c,m)}let cs,Eo,Ri,Ni,Ti,Li,Oi,Di,ji\
-,$t;function Sl(c,m,g,h,v,w){c??=Tc,g??=Qa,h??="butt",v??=Tc,w??="round",c!=\
-cs&&(p.strokeStyle=cs=c),v!=Eo&&(p.fillStyle=Eo=v),m!=Ri&&(p.lineWidth=Ri=m)\
-,w!=Ti&&(p.lineJoin=Ti=w),h!=Li&&(p.lineCap=Li=h),g!=Ni&&p.setLineDash(Ni=g)\
+,$t;function Sl(c,m,g,h,w,v){c??=Lc,g??=Qa,h??="butt",w??=Lc,v??="round",c!=\
+cs&&(p.strokeStyle=cs=c),w!=Eo&&(p.fillStyle=Eo=w),m!=Ri&&(p.lineWidth=Ri=m)\
+,v!=Ti&&(p.lineJoin=Ti=v),h!=Li&&(p.lineCap=Li=h),g!=Ni&&p.setLineDash(Ni=g)\
 }function Pl(c,m,g,h){m!=Eo&&(p.fillStyle=Eo=m),c!=Oi&&(p.font=Oi=c),g!=Di&&\
-(p.textAlign=Di=g),h!=ji&&(p.textBaseline=ji=h)}function $i(c,m,g,h,v=0){if(\
-h.length>0&&c.auto(o,Sr)&&(m==null||m.min==null)){let w=_e(ut,0),P=_e(ct,h.l\
-ength-1),T=g.min==null?dg(h,w,P,v,c.distr==3):[g.min,g.max];c.min=hn(c.min,g\
+(p.textAlign=Di=g),h!=ji&&(p.textBaseline=ji=h)}function $i(c,m,g,h,w=0){if(\
+h.length>0&&c.auto(o,Sr)&&(m==null||m.min==null)){let v=_e(ut,0),P=_e(ct,h.l\
+ength-1),T=g.min==null?dg(h,v,P,w,c.distr==3):[g.min,g.max];c.min=hn(c.min,g\
 .min=T[0]),c.max=Ot(c.max,g.max=T[1])}}let Cl={min:null,max:null};function P\
-m(){for(let h in N){let v=N[h];K[h]==null&&(v.min==null||K[F]!=null&&v.auto(\
-o,Sr))&&(K[h]=Cl)}for(let h in N){let v=N[h];K[h]==null&&v.from!=null&&K[v.f\
-rom]!=null&&(K[h]=Cl)}K[F]!=null&&Vo(!0);let c={};for(let h in K){let v=K[h]\
-;if(v!=null){let w=c[h]=mr(N[h],wg);if(v.min!=null)tt(w,v);else if(h!=F||r==\
-2)if(yt==0&&w.from==null){let P=w.range(o,null,null,h);w.min=P[0],w.max=P[1]\
-}else w.min=Oe,w.max=-Oe}}if(yt>0){_.forEach((h,v)=>{if(r==1){let w=h.scale,\
-P=K[w];if(P==null)return;let T=c[w];if(v==0){let O=T.range(o,T.min,T.max,w);\
+m(){for(let h in N){let w=N[h];K[h]==null&&(w.min==null||K[F]!=null&&w.auto(\
+o,Sr))&&(K[h]=Cl)}for(let h in N){let w=N[h];K[h]==null&&w.from!=null&&K[w.f\
+rom]!=null&&(K[h]=Cl)}K[F]!=null&&Vo(!0);let c={};for(let h in K){let w=K[h]\
+;if(w!=null){let v=c[h]=mr(N[h],vg);if(w.min!=null)tt(v,w);else if(h!=F||r==\
+2)if(yt==0&&v.from==null){let P=v.range(o,null,null,h);v.min=P[0],v.max=P[1]\
+}else v.min=Oe,v.max=-Oe}}if(yt>0){_.forEach((h,w)=>{if(r==1){let v=h.scale,\
+P=K[v];if(P==null)return;let T=c[v];if(w==0){let O=T.range(o,T.min,T.max,v);\
 T.min=O[0],T.max=O[1],ut=gn(T.min,t[0]),ct=gn(T.max,t[0]),ct-ut>1&&(t[0][ut]\
 <T.min&&ut++,t[0][ct]>T.max&&ct--),h.min=un[ut],h.max=un[ct]}else h.show&&h.\
-auto&&$i(T,P,h,t[v],h.sorted);h.idxs[0]=ut,h.idxs[1]=ct}else if(v>0&&h.show&\
-&h.auto){let[w,P]=h.facets,T=w.scale,O=P.scale,[$,V]=t[v],q=c[T],se=c[O];q!=\
-null&&$i(q,K[T],w,$,w.sorted),se!=null&&$i(se,K[O],P,V,P.sorted),h.min=P.min\
-,h.max=P.max}});for(let h in c){let v=c[h],w=K[h];if(v.from==null&&(w==null|\
-|w.min==null)){let P=v.range(o,v.min==Oe?null:v.min,v.max==-Oe?null:v.max,h)\
-;v.min=P[0],v.max=P[1]}}}for(let h in c){let v=c[h];if(v.from!=null){let w=c\
-[v.from];if(w.min==null)v.min=v.max=null;else{let P=v.range(o,w.min,w.max,h)\
-;v.min=P[0],v.max=P[1]}}}let m={},g=!1;for(let h in c){let v=c[h],w=N[h];if(\
-w.min!=v.min||w.max!=v.max){w.min=v.min,w.max=v.max;let P=w.distr;w._min=P==\
-3?Fn(w.min):P==4?Sa(w.min,w.asinh):P==100?w.fwd(w.min):w.min,w._max=P==3?Fn(\
-w.max):P==4?Sa(w.max,w.asinh):P==100?w.fwd(w.max):w.max,m[h]=g=!0}}if(g){_.f\
-orEach((h,v)=>{r==2?v>0&&m.y&&(h._paths=null):m[h.scale]&&(h._paths=null)});\
+auto&&$i(T,P,h,t[w],h.sorted);h.idxs[0]=ut,h.idxs[1]=ct}else if(w>0&&h.show&\
+&h.auto){let[v,P]=h.facets,T=v.scale,O=P.scale,[$,V]=t[w],q=c[T],se=c[O];q!=\
+null&&$i(q,K[T],v,$,v.sorted),se!=null&&$i(se,K[O],P,V,P.sorted),h.min=P.min\
+,h.max=P.max}});for(let h in c){let w=c[h],v=K[h];if(w.from==null&&(v==null|\
+|v.min==null)){let P=w.range(o,w.min==Oe?null:w.min,w.max==-Oe?null:w.max,h)\
+;w.min=P[0],w.max=P[1]}}}for(let h in c){let w=c[h];if(w.from!=null){let v=c\
+[w.from];if(v.min==null)w.min=w.max=null;else{let P=w.range(o,v.min,v.max,h)\
+;w.min=P[0],w.max=P[1]}}}let m={},g=!1;for(let h in c){let w=c[h],v=N[h];if(\
+v.min!=w.min||v.max!=w.max){v.min=w.min,v.max=w.max;let P=v.distr;v._min=P==\
+3?Fn(v.min):P==4?Sa(v.min,v.asinh):P==100?v.fwd(v.min):v.min,v._max=P==3?Fn(\
+v.max):P==4?Sa(v.max,v.asinh):P==100?v.fwd(v.max):v.max,m[h]=g=!0}}if(g){_.f\
+orEach((h,w)=>{r==2?w>0&&m.y&&(h._paths=null):m[h.scale]&&(h._paths=null)});\
 for(let h in m)Oo=!0,mt("setScale",h);Pt&&Q.left>=0&&(ao=Zt=!0)}for(let h in\
  K)K[h]=null}function Cm(c){let m=Oa(ut-1,0,yt-1),g=Oa(ct+1,0,yt-1);for(;c[m\
 ]==null&&m>0;)m--;for(;c[g]==null&&g<yt-1;)g++;return[m,g]}function Mm(){if(\
-yt>0){let c=_.some(m=>m._focus)&&$t!=wn.alpha;c&&(p.globalAlpha=$t=wn.alpha)\
+yt>0){let c=_.some(m=>m._focus)&&$t!=vn.alpha;c&&(p.globalAlpha=$t=vn.alpha)\
 ,_.forEach((m,g)=>{if(g>0&&m.show&&(Ml(g,!1),Ml(g,!0),m._paths==null)){let h\
-=$t;$t!=m.alpha&&(p.globalAlpha=$t=m.alpha);let v=r==2?[0,t[g][0].length-1]:\
-Cm(t[g]);m._paths=m.paths(o,g,v[0],v[1]),$t!=h&&(p.globalAlpha=$t=h)}}),_.fo\
+=$t;$t!=m.alpha&&(p.globalAlpha=$t=m.alpha);let w=r==2?[0,t[g][0].length-1]:\
+Cm(t[g]);m._paths=m.paths(o,g,w[0],w[1]),$t!=h&&(p.globalAlpha=$t=h)}}),_.fo\
 rEach((m,g)=>{if(g>0&&m.show){let h=$t;$t!=m.alpha&&(p.globalAlpha=$t=m.alph\
-a),m._paths!=null&&Rl(g,!1);{let v=m._paths!=null?m._paths.gaps:null,w=m.poi\
-nts.show(o,g,ut,ct,v),P=m.points.filter(o,g,w,v);(w||P)&&(m.points._paths=m.\
+a),m._paths!=null&&Rl(g,!1);{let w=m._paths!=null?m._paths.gaps:null,v=m.poi\
+nts.show(o,g,ut,ct,w),P=m.points.filter(o,g,v,w);(v||P)&&(m.points._paths=m.\
 points.paths(o,g,ut,ct,P),Rl(g,!0))}$t!=h&&(p.globalAlpha=$t=h),mt("drawSeri\
 es",g)}}),c&&(p.globalAlpha=$t=1)}}function Ml(c,m){let g=m?_[c].points:_[c]\
 ;g._stroke=g.stroke(o,c),g._fill=g.fill(o,c)}function Rl(c,m){let g=m?_[c].p\
-oints:_[c],{stroke:h,fill:v,clip:w,flags:P,_stroke:T=g._stroke,_fill:O=g._fi\
+oints:_[c],{stroke:h,fill:w,clip:v,flags:P,_stroke:T=g._stroke,_fill:O=g._fi\
 ll,_width:$=g.width}=g._paths;$=De($*Se,3);let V=null,q=$%2/2;m&&O==null&&(O\
 =$>0?"#fff":T);let se=g.pxAlign==1&&q>0;if(se&&p.translate(q,q),!m){let xe=F\
-t-$/2,ve=Yt-$/2,de=jt+$,ee=ln+$;V=new Path2D,V.rect(xe,ve,de,ee)}m?Ai(T,$,g.\
-dash,g.cap,O,h,v,P,w):Rm(c,T,$,g.dash,g.cap,O,h,v,P,V,w),se&&p.translate(-q,\
--q)}function Rm(c,m,g,h,v,w,P,T,O,$,V){let q=!1;O!=0&&ne.forEach((se,xe)=>{i\
-f(se.series[0]==c){let ve=_[se.series[1]],de=t[se.series[1]],ee=(ve._paths||\
-Ur).band;eo(ee)&&(ee=se.dir==1?ee[0]:ee[1]);let z,Ee=null;ve.show&&ee&&mg(de\
-,ut,ct)?(Ee=se.fill(o,xe)||w,z=ve._paths.clip):ee=null,Ai(m,g,h,v,Ee,P,T,O,$\
-,V,z,ee),q=!0}}),q||Ai(m,g,h,v,w,P,T,O,$,V)}let Nl=pr|$a;function Ai(c,m,g,h\
-,v,w,P,T,O,$,V,q){Sl(c,m,g,h,v),(O||$||q)&&(p.save(),O&&p.clip(O),$&&p.clip(\
-$)),q?(T&Nl)==Nl?(p.clip(q),V&&p.clip(V),fs(v,P),ds(c,w,m)):T&$a?(fs(v,P),p.\
-clip(q),ds(c,w,m)):T&pr&&(p.save(),p.clip(q),V&&p.clip(V),fs(v,P),p.restore(\
-),ds(c,w,m)):(fs(v,P),ds(c,w,m)),(O||$||q)&&p.restore()}function ds(c,m,g){g\
->0&&(m instanceof Map?m.forEach((h,v)=>{p.strokeStyle=cs=v,p.stroke(h)}):m!=\
+t-$/2,we=Yt-$/2,de=jt+$,ee=ln+$;V=new Path2D,V.rect(xe,we,de,ee)}m?Ai(T,$,g.\
+dash,g.cap,O,h,w,P,v):Rm(c,T,$,g.dash,g.cap,O,h,w,P,V,v),se&&p.translate(-q,\
+-q)}function Rm(c,m,g,h,w,v,P,T,O,$,V){let q=!1;O!=0&&ne.forEach((se,xe)=>{i\
+f(se.series[0]==c){let we=_[se.series[1]],de=t[se.series[1]],ee=(we._paths||\
+Ur).band;eo(ee)&&(ee=se.dir==1?ee[0]:ee[1]);let z,Ee=null;we.show&&ee&&mg(de\
+,ut,ct)?(Ee=se.fill(o,xe)||v,z=we._paths.clip):ee=null,Ai(m,g,h,w,Ee,P,T,O,$\
+,V,z,ee),q=!0}}),q||Ai(m,g,h,w,v,P,T,O,$,V)}let Nl=pr|$a;function Ai(c,m,g,h\
+,w,v,P,T,O,$,V,q){Sl(c,m,g,h,w),(O||$||q)&&(p.save(),O&&p.clip(O),$&&p.clip(\
+$)),q?(T&Nl)==Nl?(p.clip(q),V&&p.clip(V),fs(w,P),ds(c,v,m)):T&$a?(fs(w,P),p.\
+clip(q),ds(c,v,m)):T&pr&&(p.save(),p.clip(q),V&&p.clip(V),fs(w,P),p.restore(\
+),ds(c,v,m)):(fs(w,P),ds(c,v,m)),(O||$||q)&&p.restore()}function ds(c,m,g){g\
+>0&&(m instanceof Map?m.forEach((h,w)=>{p.strokeStyle=cs=w,p.stroke(h)}):m!=\
 null&&c&&p.stroke(m))}function fs(c,m){m instanceof Map?m.forEach((g,h)=>{p.\
-fillStyle=Eo=h,p.fill(g)}):m!=null&&c&&p.fill(m)}function Nm(c,m,g,h){let v=\
-j[c],w;if(h<=0)w=[0,0];else{let P=v._space=v.space(o,c,m,g,h),T=v._incrs=v.i\
-ncrs(o,c,m,g,h,P);w=jh(m,g,T,h,P)}return v._found=w}function Ei(c,m,g,h,v,w,\
+fillStyle=Eo=h,p.fill(g)}):m!=null&&c&&p.fill(m)}function Nm(c,m,g,h){let w=\
+j[c],v;if(h<=0)v=[0,0];else{let P=w._space=w.space(o,c,m,g,h),T=w._incrs=w.i\
+ncrs(o,c,m,g,h,P);v=jh(m,g,T,h,P)}return w._found=v}function Ei(c,m,g,h,w,v,\
 P,T,O,$){let V=P%2/2;R==1&&p.translate(V,V),Sl(T,P,O,$,T),p.beginPath();let \
-q,se,xe,ve,de=v+(h==0||h==3?-w:w);g==0?(se=v,ve=de):(q=v,xe=de);for(let ee=0\
-;ee<c.length;ee++)m[ee]!=null&&(g==0?q=xe=c[ee]:se=ve=c[ee],p.moveTo(q,se),p\
-.lineTo(xe,ve));p.stroke(),R==1&&p.translate(-V,-V)}function Tm(c){let m=!0;\
-return j.forEach((g,h)=>{if(!g.show)return;let v=N[g.scale];if(v.min==null){\
+q,se,xe,we,de=w+(h==0||h==3?-v:v);g==0?(se=w,we=de):(q=w,xe=de);for(let ee=0\
+;ee<c.length;ee++)m[ee]!=null&&(g==0?q=xe=c[ee]:se=we=c[ee],p.moveTo(q,se),p\
+.lineTo(xe,we));p.stroke(),R==1&&p.translate(-V,-V)}function Tm(c){let m=!0;\
+return j.forEach((g,h)=>{if(!g.show)return;let w=N[g.scale];if(w.min==null){\
 g._show&&(m=!1,g._show=!1,Vo(!1));return}else g._show||(m=!1,g._show=!0,Vo(!\
-1));let w=g.side,P=w%2,{min:T,max:O}=v,[$,V]=Nm(h,T,O,P==0?ue:I);if(V==0)ret\
-urn;let q=v.distr==2,se=g._splits=g.splits(o,h,T,O,$,V,q),xe=v.distr==2?se.m\
-ap(z=>un[z]):se,ve=v.distr==2?un[se[1]]-un[se[0]]:$,de=g._values=g.values(o,\
-g.filter(o,xe,h,V,ve),h,V,ve);g._rotate=w==2?g.rotate(o,de,h,V):0;let ee=g._\
+1));let v=g.side,P=v%2,{min:T,max:O}=w,[$,V]=Nm(h,T,O,P==0?ue:I);if(V==0)ret\
+urn;let q=w.distr==2,se=g._splits=g.splits(o,h,T,O,$,V,q),xe=w.distr==2?se.m\
+ap(z=>un[z]):se,we=w.distr==2?un[se[1]]-un[se[0]]:$,de=g._values=g.values(o,\
+g.filter(o,xe,h,V,we),h,V,we);g._rotate=v==2?g.rotate(o,de,h,V):0;let ee=g._\
 size;g._size=sn(g.size(o,de,h,c)),ee!=null&&g._size!=ee&&(m=!1)}),m}function\
- Lm(c){let m=!0;return xl.forEach((g,h)=>{let v=g(o,h,uo,c);v!=Hn[h]&&(m=!1)\
-,Hn[h]=v}),m}function Om(){for(let c=0;c<j.length;c++){let m=j[c];if(!m.show\
-||!m._show)continue;let g=m.side,h=g%2,v,w,P=m.stroke(o,c),T=g==0||g==3?-1:1\
+ Lm(c){let m=!0;return xl.forEach((g,h)=>{let w=g(o,h,uo,c);w!=Hn[h]&&(m=!1)\
+,Hn[h]=w}),m}function Om(){for(let c=0;c<j.length;c++){let m=j[c];if(!m.show\
+||!m._show)continue;let g=m.side,h=g%2,w,v,P=m.stroke(o,c),T=g==0||g==3?-1:1\
 ,[O,$]=m._found;if(m.label!=null){let Rt=m.labelGap*T,Ht=at((m._lpos+Rt)*Se)\
-;Pl(m.labelFont[0],P,"center",g==2?"top":Nc),p.save(),h==1?(v=w=0,p.translat\
-e(Ht,at(Yt+ln/2)),p.rotate((g==3?-Js:Js)/2)):(v=at(Ft+jt/2),w=Ht);let mo=bd(\
-m.label)?m.label(o,c,O,$):m.label;p.fillText(mo,v,w),p.restore()}if($==0)con\
-tinue;let V=N[m.scale],q=h==0?jt:ln,se=h==0?Ft:Yt,xe=m._splits,ve=V.distr==2\
+;Pl(m.labelFont[0],P,"center",g==2?"top":Tc),p.save(),h==1?(w=v=0,p.translat\
+e(Ht,at(Yt+ln/2)),p.rotate((g==3?-Js:Js)/2)):(w=at(Ft+jt/2),v=Ht);let mo=wd(\
+m.label)?m.label(o,c,O,$):m.label;p.fillText(mo,w,v),p.restore()}if($==0)con\
+tinue;let V=N[m.scale],q=h==0?jt:ln,se=h==0?Ft:Yt,xe=m._splits,we=V.distr==2\
 ?xe.map(Rt=>un[Rt]):xe,de=V.distr==2?un[xe[1]]-un[xe[0]]:O,ee=m.ticks,z=m.bo\
 rder,Ee=ee.show?ee.size:0,Be=at(Ee*Se),pt=at((m.alignTo==2?m._size-Ee-m.gap:\
-m.gap)*Se),Ne=m._rotate*-Js/180,Ge=C(m._pos*Se),It=(Be+pt)*T,Mt=Ge+It;w=h==0\
-?Mt:0,v=h==1?Mt:0;let en=m.font[0],cn=m.align==1?lr:m.align==2?_a:Ne>0?lr:Ne\
-<0?_a:h==0?"center":g==3?_a:lr,kn=Ne||h==1?"middle":g==2?"top":Nc;Pl(en,P,cn\
+m.gap)*Se),Ne=m._rotate*-Js/180,Ge=C(m._pos*Se),It=(Be+pt)*T,Mt=Ge+It;v=h==0\
+?Mt:0,w=h==1?Mt:0;let en=m.font[0],cn=m.align==1?lr:m.align==2?_a:Ne>0?lr:Ne\
+<0?_a:h==0?"center":g==3?_a:lr,kn=Ne||h==1?"middle":g==2?"top":Tc;Pl(en,P,cn\
 ,kn);let qt=m.font[1]*m.lineGap,tn=xe.map(Rt=>C(l(Rt,V,q,se))),dn=m._values;\
-for(let Rt=0;Rt<dn.length;Rt++){let Ht=dn[Rt];if(Ht!=null){h==0?v=tn[Rt]:w=t\
+for(let Rt=0;Rt<dn.length;Rt++){let Ht=dn[Rt];if(Ht!=null){h==0?w=tn[Rt]:v=t\
 n[Rt],Ht=""+Ht;let mo=Ht.indexOf(\`
 \`)==-1?[Ht]:Ht.split(/\\n/gm);for(let Nt=0;Nt<mo.length;Nt++){let Gl=mo[Nt]\
-;Ne?(p.save(),p.translate(v,w+Nt*qt),p.rotate(Ne),p.fillText(Gl,0,0),p.resto\
-re()):p.fillText(Gl,v,w+Nt*qt)}}}ee.show&&Ei(tn,ee.filter(o,ve,c,$,de),h,g,G\
+;Ne?(p.save(),p.translate(w,v+Nt*qt),p.rotate(Ne),p.fillText(Gl,0,0),p.resto\
+re()):p.fillText(Gl,w,v+Nt*qt)}}}ee.show&&Ei(tn,ee.filter(o,we,c,$,de),h,g,G\
 e,Be,De(ee.width*Se,3),ee.stroke(o,c),ee.dash,ee.cap);let Sn=m.grid;Sn.show&\
-&Ei(tn,Sn.filter(o,ve,c,$,de),h,h==0?2:1,h==0?Yt:Ft,h==0?ln:jt,De(Sn.width*S\
+&Ei(tn,Sn.filter(o,we,c,$,de),h,h==0?2:1,h==0?Yt:Ft,h==0?ln:jt,De(Sn.width*S\
 e,3),Sn.stroke(o,c),Sn.dash,Sn.cap),z.show&&Ei([Ge],[1],h==0?1:0,h==0?1:2,h=\
 =1?Yt:Ft,h==1?ln:jt,De(z.width*Se,3),z.stroke(o,c),z.dash,z.cap)}mt("drawAxe\
 s")}function Vo(c){_.forEach((m,g)=>{g>0&&(m._paths=null,c&&(r==1?(m.min=nul\
@@ -1498,15 +1510,15 @@ l(),m&&Pr.length>0&&queueMicrotask(Dm)}o.batch=jm;function Tl(){if(Pi&&(Pm()\
 ,Pi=!1),Oo&&(bm(),Oo=!1),as){if(Ve(b,lr,je),Ve(b,"top",ot),Ve(b,Wr,ue),Ve(b,\
 Br,I),Ve(x,lr,je),Ve(x,"top",ot),Ve(x,Wr,ue),Ve(x,Br,I),Ve(y,Wr,Tn),Ve(y,Br,\
 ro),d.width=at(Tn*Se),d.height=at(ro*Se),j.forEach(({_el:c,_show:m,_size:g,_\
-pos:h,side:v})=>{if(c!=null)if(m){let w=v===3||v===0?g:0,P=v%2==1;Ve(c,P?"le\
-ft":"top",h-w),Ve(c,P?"width":"height",g),Ve(c,P?"top":"left",P?ot:je),Ve(c,\
+pos:h,side:w})=>{if(c!=null)if(m){let v=w===3||w===0?g:0,P=w%2==1;Ve(c,P?"le\
+ft":"top",h-v),Ve(c,P?"width":"height",g),Ve(c,P?"top":"left",P?ot:je),Ve(c,\
 P?"height":"width",P?I:ue),Ta(c,xo)}else Bt(c,xo)}),cs=Eo=Ri=Ti=Li=Oi=Di=ji=\
-Ni=null,$t=1,Rr(!0),je!=Lo||ot!=so||ue!=vn||I!=io){Vo(!1);let c=ue/vn,m=I/io\
+Ni=null,$t=1,Rr(!0),je!=Lo||ot!=so||ue!=wn||I!=io){Vo(!1);let c=ue/wn,m=I/io\
 ;if(Pt&&!ao&&Q.left>=0){Q.left*=c,Q.top*=m,Io&&Cn(Io,at(Q.left),0,ue,I),qo&&\
 Cn(qo,0,at(Q.top),ue,I);for(let g=0;g<Xt.length;g++){let h=Xt[g];h!=null&&($\
 o[g]*=c,Ao[g]*=m,Cn(h,sn($o[g]),sn(Ao[g]),ue,I))}}if(Ae.show&&!ls&&Ae.left>=\
 0&&Ae.width>0){Ae.left*=c,Ae.width*=c,Ae.top*=m,Ae.height*=m;for(let g in Qi\
-)Ve(Qo,g,Ae[g])}Lo=je,so=ot,vn=ue,io=I}mt("setSize"),as=!1}Tn>0&&ro>0&&(p.cl\
+)Ve(Qo,g,Ae[g])}Lo=je,so=ot,wn=ue,io=I}mt("setSize"),as=!1}Tn>0&&ro>0&&(p.cl\
 earRect(0,0,d.width,d.height),mt("drawClear"),U.forEach(c=>c()),mt("draw")),\
 Ae.show&&ls&&(ps(Ae),ls=!1),Pt&&ao&&(fo(null,!0,!1),ao=!1),ce.show&&ce.live&\
 &Zt&&(Hi(),Zt=!1),u||(u=!0,o.status=1,mt("ready")),Sr=!1,ms=!1}o.redraw=(c,m\
@@ -1523,19 +1535,19 @@ if(Ae.show){for(let g in c)Ae[g]=c[g],g in Qi&&Ve(Qo,g,c[g]);m!==!1&&mt("set\
 Select")}}o.setSelect=ps;function $m(c){if(_[c].show)nt&&Ta(Qe[c],xo);else i\
 f(nt&&Bt(Qe[c],xo),Pt){let g=jo?Xt[0]:Xt[c];g!=null&&Cn(g,-10,-10,ue,I)}}fun\
 ction Qn(c,m,g){Fi(c,{min:m,max:g})}function _n(c,m,g,h){m.focus!=null&&Im(c\
-),m.show!=null&&_.forEach((v,w)=>{w>0&&(c==w||c==null)&&(v.show=m.show,$m(w)\
-,r==2?(Qn(v.facets[0].scale,null,null),Qn(v.facets[1].scale,null,null)):Qn(v\
+),m.show!=null&&_.forEach((w,v)=>{v>0&&(c==v||c==null)&&(w.show=m.show,$m(v)\
+,r==2?(Qn(w.facets[0].scale,null,null),Qn(w.facets[1].scale,null,null)):Qn(w\
 .scale,null,null),Fo())}),g!==!1&&mt("setSeries",c,m),h&&Nr("setSeries",o,c,\
 m)}o.setSeries=_n;function Am(c,m){tt(ne[c],m)}function Em(c,m){c.fill=me(c.\
 fill||null),c.dir=_e(c.dir,-1),m=m??ne.length,ne.splice(m,0,c)}function Vm(c\
 ){c==null?ne.length=0:ne.splice(c,1)}o.addBand=Em,o.setBand=Am,o.delBand=Vm;\
 function Fm(c,m){_[c].alpha=m,Pt&&Xt[c]!=null&&(Xt[c].style.opacity=m),nt&&Q\
 e[c]&&(Qe[c].style.opacity=m)}let Ln,zn,co,zo={focus:!0};function Im(c){if(c\
-!=co){let m=c==null,g=wn.alpha!=1;_.forEach((h,v)=>{if(r==1||v>0){let w=m||v\
-==0||v==c;h._focus=m?null:w,g&&Fm(v,w?1:wn.alpha)}}),co=c,g&&Fo()}}nt&&Do&&C\
-t(Dc,Pe,c=>{Q._lock||(lo(c),co!=null&&_n(null,zo,!0,et.setSeries))});functio\
-n xn(c,m,g){let h=N[m];g&&(c=c/Se-(h.ori==1?ot:je));let v=ue;h.ori==1&&(v=I,\
-c=v-c),h.dir==-1&&(c=v-c);let w=h._min,P=h._max,T=c/v,O=w+(P-w)*T,$=h.distr;\
+!=co){let m=c==null,g=vn.alpha!=1;_.forEach((h,w)=>{if(r==1||w>0){let v=m||w\
+==0||w==c;h._focus=m?null:v,g&&Fm(w,v?1:vn.alpha)}}),co=c,g&&Fo()}}nt&&Do&&C\
+t(jc,Pe,c=>{Q._lock||(lo(c),co!=null&&_n(null,zo,!0,et.setSeries))});functio\
+n xn(c,m,g){let h=N[m];g&&(c=c/Se-(h.ori==1?ot:je));let w=ue;h.ori==1&&(w=I,\
+c=w-c),h.dir==-1&&(c=w-c);let v=h._min,P=h._max,T=c/w,O=v+(P-v)*T,$=h.distr;\
 return $==3?dr(10,O):$==4?gg(O,h.asinh):$==100?h.bwd(O):O}function qm(c,m){l\
 et g=xn(c,F,m);return gn(g,t[0],ut,ct)}o.valToIdx=c=>gn(c,t[0]),o.posToIdx=q\
 m,o.posToVal=xn,o.valToPos=(c,m,g)=>N[m].ori==0?i(c,N[m],g?jt:ue,g?Ft:0):a(c\
@@ -1545,157 +1557,157 @@ e(Qo,"top",Ae.top=c),Ve(Qo,Br,Ae.height=m)}let Cr=D.ori==0?$l:Al,Mr=D.ori==1\
 ?$l:Al;function Hm(){if(nt&&ce.live)for(let c=r==2?1:0;c<_.length;c++){if(c=\
 =0&&Ut)continue;let m=ce.values[c],g=0;for(let h in m)bn[c][g++].firstChild.\
 nodeValue=m[h]}}function Hi(c,m){if(c!=null&&(c.idxs?c.idxs.forEach((g,h)=>{\
-Re[h]=g}):vg(c.idx)||Re.fill(c.idx),ce.idx=Re[0]),nt&&ce.live){for(let g=0;g\
+Re[h]=g}):wg(c.idx)||Re.fill(c.idx),ce.idx=Re[0]),nt&&ce.live){for(let g=0;g\
 <_.length;g++)(g>0||r==1&&!Ut)&&Jm(g,Re[g]);Hm()}Zt=!1,m!==!1&&mt("setLegend\
-")}o.setLegend=Hi;function Jm(c,m){let g=_[c],h=c==0&&X==2?un:t[c],v;Ut?v=g.\
-values(o,c,m)??qn:(v=g.value(o,m==null?null:h[m],c,m),v=v==null?qn:{_:v}),ce\
-.values[c]=v}function fo(c,m,g){Dl=$e,jl=qe,[$e,qe]=Q.move(o,$e,qe),Q.left=$\
-e,Q.top=qe,Pt&&(Io&&Cn(Io,at($e),0,ue,I),qo&&Cn(qo,0,at(qe),ue,I));let h,v=u\
-t>ct;Ln=Oe,zn=null;let w=D.ori==0?ue:I,P=D.ori==1?ue:I;if($e<0||yt==0||v){h=\
+")}o.setLegend=Hi;function Jm(c,m){let g=_[c],h=c==0&&X==2?un:t[c],w;Ut?w=g.\
+values(o,c,m)??qn:(w=g.value(o,m==null?null:h[m],c,m),w=w==null?qn:{_:w}),ce\
+.values[c]=w}function fo(c,m,g){Dl=$e,jl=qe,[$e,qe]=Q.move(o,$e,qe),Q.left=$\
+e,Q.top=qe,Pt&&(Io&&Cn(Io,at($e),0,ue,I),qo&&Cn(qo,0,at(qe),ue,I));let h,w=u\
+t>ct;Ln=Oe,zn=null;let v=D.ori==0?ue:I,P=D.ori==1?ue:I;if($e<0||yt==0||w){h=\
 Q.idx=null;for(let T=0;T<_.length;T++){let O=Xt[T];O!=null&&Cn(O,-10,-10,ue,\
 I)}Do&&_n(null,zo,!0,c==null&&et.setSeries),ce.live&&(Re.fill(h),Zt=!0)}else\
 {let T,O,$;r==1&&(T=D.ori==0?$e:qe,O=xn(T,F),h=Q.idx=gn(O,t[0],ut,ct),$=E(t[\
-0][h],D,w,0));let V=-10,q=-10,se=0,xe=0,ve=!0,de="",ee="";for(let z=r==2?1:0\
+0][h],D,v,0));let V=-10,q=-10,se=0,xe=0,we=!0,de="",ee="";for(let z=r==2?1:0\
 ;z<_.length;z++){let Ee=_[z],Be=Re[z],pt=Be==null?null:r==1?t[z][Be]:t[z][1]\
 [Be],Ne=Q.dataIdx(o,z,h,O),Ge=Ne==null?null:r==1?t[z][Ne]:t[z][1][Ne];if(Zt=\
 Zt||Ge!=pt||Ne!=Be,Re[z]=Ne,z>0&&Ee.show){let It=Ne==null?-10:Ne==h?$:E(r==1\
-?t[0][Ne]:t[z][0][Ne],D,w,0),Mt=Ge==null?-10:oe(Ge,r==1?N[Ee.scale]:N[Ee.fac\
-ets[1].scale],P,0);if(Do&&Ge!=null){let en=D.ori==1?$e:qe,cn=lt(wn.dist(o,z,\
-Ne,Mt,en));if(cn<Ln){let kn=wn.bias;if(kn!=0){let qt=xn(en,Ee.scale),tn=Ge>=\
+?t[0][Ne]:t[z][0][Ne],D,v,0),Mt=Ge==null?-10:oe(Ge,r==1?N[Ee.scale]:N[Ee.fac\
+ets[1].scale],P,0);if(Do&&Ge!=null){let en=D.ori==1?$e:qe,cn=lt(vn.dist(o,z,\
+Ne,Mt,en));if(cn<Ln){let kn=vn.bias;if(kn!=0){let qt=xn(en,Ee.scale),tn=Ge>=\
 0?1:-1,dn=qt>=0?1:-1;dn==tn&&(dn==1?kn==1?Ge>=qt:Ge<=qt:kn==1?Ge<=qt:Ge>=qt)\
 &&(Ln=cn,zn=z)}else Ln=cn,zn=z}}if(Zt||jo){let en,cn;D.ori==0?(en=It,cn=Mt):\
 (en=Mt,cn=It);let kn,qt,tn,dn,Sn,Rt,Ht=!0,mo=kt.bbox;if(mo!=null){Ht=!1;let \
 Nt=mo(o,z);tn=Nt.left,dn=Nt.top,kn=Nt.width,qt=Nt.height}else tn=en,dn=cn,kn\
-=qt=kt.size(o,z);if(Rt=kt.fill(o,z),Sn=kt.stroke(o,z),jo)z==zn&&Ln<=wn.prox&\
-&(V=tn,q=dn,se=kn,xe=qt,ve=Ht,de=Rt,ee=Sn);else{let Nt=Xt[z];Nt!=null&&($o[z\
-]=tn,Ao[z]=dn,Ic(Nt,kn,qt,Ht),Vc(Nt,Rt,Sn),Cn(Nt,sn(tn),sn(dn),ue,I))}}}}if(\
-jo){let z=wn.prox,Ee=co==null?Ln<=z:Ln>z||zn!=co;if(Zt||Ee){let Be=Xt[0];Be!\
-=null&&($o[0]=V,Ao[0]=q,Ic(Be,se,xe,ve),Vc(Be,de,ee),Cn(Be,sn(V),sn(q),ue,I)\
+=qt=kt.size(o,z);if(Rt=kt.fill(o,z),Sn=kt.stroke(o,z),jo)z==zn&&Ln<=vn.prox&\
+&(V=tn,q=dn,se=kn,xe=qt,we=Ht,de=Rt,ee=Sn);else{let Nt=Xt[z];Nt!=null&&($o[z\
+]=tn,Ao[z]=dn,qc(Nt,kn,qt,Ht),Fc(Nt,Rt,Sn),Cn(Nt,sn(tn),sn(dn),ue,I))}}}}if(\
+jo){let z=vn.prox,Ee=co==null?Ln<=z:Ln>z||zn!=co;if(Zt||Ee){let Be=Xt[0];Be!\
+=null&&($o[0]=V,Ao[0]=q,qc(Be,se,xe,we),Fc(Be,de,ee),Cn(Be,sn(V),sn(q),ue,I)\
 )}}}if(Ae.show&&Jn)if(c!=null){let[T,O]=et.scales,[$,V]=et.match,[q,se]=c.cu\
-rsor.sync.scales,xe=c.cursor.drag;if(dt=xe._x,ft=xe._y,dt||ft){let{left:ve,t\
+rsor.sync.scales,xe=c.cursor.drag;if(dt=xe._x,ft=xe._y,dt||ft){let{left:we,t\
 op:de,width:ee,height:z}=c.select,Ee=c.scales[q].ori,Be=c.posToVal,pt,Ne,Ge,\
-It,Mt,en=T!=null&&$(T,q),cn=O!=null&&V(O,se);en&&dt?(Ee==0?(pt=ve,Ne=ee):(pt\
-=de,Ne=z),Ge=N[T],It=E(Be(pt,q),Ge,w,0),Mt=E(Be(pt+Ne,q),Ge,w,0),Cr(hn(It,Mt\
-),lt(Mt-It))):Cr(0,w),cn&&ft?(Ee==1?(pt=ve,Ne=ee):(pt=de,Ne=z),Ge=N[O],It=oe\
+It,Mt,en=T!=null&&$(T,q),cn=O!=null&&V(O,se);en&&dt?(Ee==0?(pt=we,Ne=ee):(pt\
+=de,Ne=z),Ge=N[T],It=E(Be(pt,q),Ge,v,0),Mt=E(Be(pt+Ne,q),Ge,v,0),Cr(hn(It,Mt\
+),lt(Mt-It))):Cr(0,v),cn&&ft?(Ee==1?(pt=we,Ne=ee):(pt=de,Ne=z),Ge=N[O],It=oe\
 (Be(pt,se),Ge,P,0),Mt=oe(Be(pt+Ne,se),Ge,P,0),Mr(hn(It,Mt),lt(Mt-It))):Mr(0,\
 P)}else zi()}else{let T=lt(Dl-Ll),O=lt(jl-Ol);if(D.ori==1){let se=T;T=O,O=se\
 }dt=bt.x&&T>=bt.dist,ft=bt.y&&O>=bt.dist;let $=bt.uni;$!=null?dt&&ft&&(dt=T>\
 =$,ft=O>=$,!dt&&!ft&&(O>T?ft=!0:dt=!0)):bt.x&&bt.y&&(dt||ft)&&(dt=ft=!0);let\
  V,q;dt&&(D.ori==0?(V=Ho,q=$e):(V=Jo,q=qe),Cr(hn(V,q),lt(q-V)),ft||Mr(0,P)),\
-ft&&(D.ori==1?(V=Ho,q=$e):(V=Jo,q=qe),Mr(hn(V,q),lt(q-V)),dt||Cr(0,w)),!dt&&\
+ft&&(D.ori==1?(V=Ho,q=$e):(V=Jo,q=qe),Mr(hn(V,q),lt(q-V)),dt||Cr(0,v)),!dt&&\
 !ft&&(Cr(0,0),Mr(0,0))}if(bt._x=dt,bt._y=ft,c==null){if(g){if(Bl!=null){let[\
 T,O]=et.scales;et.values[0]=T!=null?xn(D.ori==0?$e:qe,T):null,et.values[1]=O\
 !=null?xn(D.ori==1?$e:qe,O):null}Nr(xa,o,$e,qe,ue,I,h)}if(Do){let T=g&&et.se\
-tSeries,O=wn.prox;co==null?Ln<=O&&_n(zn,zo,!0,T):Ln>O?_n(null,zo,!0,T):zn!=c\
+tSeries,O=vn.prox;co==null?Ln<=O&&_n(zn,zo,!0,T):Ln>O?_n(null,zo,!0,T):zn!=c\
 o&&_n(zn,zo,!0,T)}}Zt&&(ce.idx=h,Hi()),m!==!1&&mt("setCursor")}let Wn=null;O\
 bject.defineProperty(o,"rect",{get(){return Wn==null&&Rr(!1),Wn}});function \
 Rr(c=!1){c?Wn=null:(Wn=x.getBoundingClientRect(),mt("syncRect",Wn))}function\
- El(c,m,g,h,v,w,P){Q._lock||Jn&&c!=null&&c.movementX==0&&c.movementY==0||(Ji\
-(c,m,g,h,v,w,P,!1,c!=null),c!=null?fo(null,!0,!0):fo(m,!0,!1))}function Ji(c\
-,m,g,h,v,w,P,T,O){if(Wn==null&&Rr(!1),lo(c),c!=null)g=c.clientX-Wn.left,h=c.\
+ El(c,m,g,h,w,v,P){Q._lock||Jn&&c!=null&&c.movementX==0&&c.movementY==0||(Ji\
+(c,m,g,h,w,v,P,!1,c!=null),c!=null?fo(null,!0,!0):fo(m,!0,!1))}function Ji(c\
+,m,g,h,w,v,P,T,O){if(Wn==null&&Rr(!1),lo(c),c!=null)g=c.clientX-Wn.left,h=c.\
 clientY-Wn.top;else{if(g<0||h<0){$e=-10,qe=-10;return}let[$,V]=et.scales,q=m\
-.cursor.sync,[se,xe]=q.values,[ve,de]=q.scales,[ee,z]=et.match,Ee=m.axes[0].\
-side%2==1,Be=D.ori==0?ue:I,pt=D.ori==1?ue:I,Ne=Ee?w:v,Ge=Ee?v:w,It=Ee?h:g,Mt\
-=Ee?g:h;if(ve!=null?g=ee($,ve)?l(se,N[$],Be,0):-10:g=Be*(It/Ne),de!=null?h=z\
+.cursor.sync,[se,xe]=q.values,[we,de]=q.scales,[ee,z]=et.match,Ee=m.axes[0].\
+side%2==1,Be=D.ori==0?ue:I,pt=D.ori==1?ue:I,Ne=Ee?v:w,Ge=Ee?w:v,It=Ee?h:g,Mt\
+=Ee?g:h;if(we!=null?g=ee($,we)?l(se,N[$],Be,0):-10:g=Be*(It/Ne),de!=null?h=z\
 (V,de)?l(xe,N[V],pt,0):-10:h=pt*(Mt/Ge),D.ori==1){let en=g;g=h,h=en}}O&&(m==\
-null||m.cursor.event.type==xa)&&((g<=1||g>=ue-1)&&(g=wo(g,ue)),(h<=1||h>=I-1\
-)&&(h=wo(h,I))),T?(Ll=g,Ol=h,[Ho,Jo]=Q.move(o,g,h)):($e=g,qe=h)}let Qi={widt\
+null||m.cursor.event.type==xa)&&((g<=1||g>=ue-1)&&(g=vo(g,ue)),(h<=1||h>=I-1\
+)&&(h=vo(h,I))),T?(Ll=g,Ol=h,[Ho,Jo]=Q.move(o,g,h)):($e=g,qe=h)}let Qi={widt\
 h:0,height:0,left:0,top:0};function zi(){ps(Qi,!1)}let Vl,Fl,Il,ql;function \
-Hl(c,m,g,h,v,w,P){Jn=!0,dt=ft=bt._x=bt._y=!1,Ji(c,m,g,h,v,w,P,!0,!1),c!=null\
-&&(Ct(ka,Ra,Jl,!1),Nr(Lc,o,Ho,Jo,ue,I,null));let{left:T,top:O,width:$,height\
-:V}=Ae;Vl=T,Fl=O,Il=$,ql=V}function Jl(c,m,g,h,v,w,P){Jn=bt._x=bt._y=!1,Ji(c\
-,m,g,h,v,w,P,!1,!0);let{left:T,top:O,width:$,height:V}=Ae,q=$>0||V>0,se=Vl!=\
-T||Fl!=O||Il!=$||ql!=V;if(q&&se&&ps(Ae),bt.setScale&&q&&se){let xe=T,ve=$,de\
-=O,ee=V;if(D.ori==1&&(xe=O,ve=V,de=T,ee=$),dt&&Qn(F,xn(xe,F),xn(xe+ve,F)),ft\
+Hl(c,m,g,h,w,v,P){Jn=!0,dt=ft=bt._x=bt._y=!1,Ji(c,m,g,h,w,v,P,!0,!1),c!=null\
+&&(Ct(ka,Ra,Jl,!1),Nr(Oc,o,Ho,Jo,ue,I,null));let{left:T,top:O,width:$,height\
+:V}=Ae;Vl=T,Fl=O,Il=$,ql=V}function Jl(c,m,g,h,w,v,P){Jn=bt._x=bt._y=!1,Ji(c\
+,m,g,h,w,v,P,!1,!0);let{left:T,top:O,width:$,height:V}=Ae,q=$>0||V>0,se=Vl!=\
+T||Fl!=O||Il!=$||ql!=V;if(q&&se&&ps(Ae),bt.setScale&&q&&se){let xe=T,we=$,de\
+=O,ee=V;if(D.ori==1&&(xe=O,we=V,de=T,ee=$),dt&&Qn(F,xn(xe,F),xn(xe+we,F)),ft\
 )for(let z in N){let Ee=N[z];z!=F&&Ee.from==null&&Ee.min!=Oe&&Qn(z,xn(de+ee,\
 z),xn(de,z))}zi()}else Q.lock&&(Q._lock=!Q._lock,fo(m,!0,c!=null));c!=null&&\
-(To(ka,Ra),Nr(ka,o,$e,qe,ue,I,null))}function Qm(c,m,g,h,v,w,P){if(Q._lock)r\
+(To(ka,Ra),Nr(ka,o,$e,qe,ue,I,null))}function Qm(c,m,g,h,w,v,P){if(Q._lock)r\
 eturn;lo(c);let T=Jn;if(Jn){let O=!0,$=!0,V=10,q,se;D.ori==0?(q=dt,se=ft):(q\
 =ft,se=dt),q&&se&&(O=$e<=V||$e>=ue-V,$=qe<=V||qe>=I-V),q&&O&&($e=$e<Ho?0:ue)\
 ,se&&$&&(qe=qe<Jo?0:I),fo(null,!0,!0),Jn=!1}$e=-10,qe=-10,Re.fill(null),fo(n\
-ull,!0,!0),T&&(Jn=T)}function Ql(c,m,g,h,v,w,P){Q._lock||(lo(c),Mi(),zi(),c!\
-=null&&Nr(jc,o,$e,qe,ue,I,null))}function zl(){j.forEach($h),Ci(o.width,o.he\
+ull,!0,!0),T&&(Jn=T)}function Ql(c,m,g,h,w,v,P){Q._lock||(lo(c),Mi(),zi(),c!\
+=null&&Nr($c,o,$e,qe,ue,I,null))}function zl(){j.forEach($h),Ci(o.width,o.he\
 ight,!0)}ko(Qs,cr,zl);let Wo={};Wo.mousedown=Hl,Wo.mousemove=El,Wo.mouseup=J\
-l,Wo.dblclick=Ql,Wo.setSeries=(c,m,g,h)=>{let v=et.match[2];g=v(o,m,g),g!=-1\
-&&_n(g,h,!0,!1)},Pt&&(Ct(Lc,x,Hl),Ct(xa,x,El),Ct(Oc,x,c=>{lo(c),Rr(!1)}),Ct(\
-Dc,x,Qm),Ct(jc,x,Ql),Aa.add(o),o.syncRect=Rr);let gs=o.hooks=e.hooks||{};fun\
+l,Wo.dblclick=Ql,Wo.setSeries=(c,m,g,h)=>{let w=et.match[2];g=w(o,m,g),g!=-1\
+&&_n(g,h,!0,!1)},Pt&&(Ct(Oc,x,Hl),Ct(xa,x,El),Ct(Dc,x,c=>{lo(c),Rr(!1)}),Ct(\
+jc,x,Qm),Ct($c,x,Ql),Aa.add(o),o.syncRect=Rr);let gs=o.hooks=e.hooks||{};fun\
 ction mt(c,m,g){Vi?Pr.push([c,m,g]):c in gs&&gs[c].forEach(h=>{h.call(null,o\
 ,m,g)})}(e.plugins||[]).forEach(c=>{for(let m in c.hooks)gs[m]=(gs[m]||[]).c\
 oncat(c.hooks[m])});let Wl=(c,m,g)=>g,et=tt({key:null,setSeries:!1,filters:{\
-pub:zc,sub:zc},scales:[F,_[1]?_[1].scale:null],match:[Wc,Wc,Wl],values:[null\
+pub:Wc,sub:Wc},scales:[F,_[1]?_[1].scale:null],match:[Bc,Bc,Wl],values:[null\
 ,null]},Q.sync);et.match.length==2&&et.match.push(Wl),Q.sync=et;let Bl=et.ke\
-y,Wi=Hd(Bl);function Nr(c,m,g,h,v,w,P){et.filters.pub(c,m,g,h,v,w,P)&&Wi.pub\
-(c,m,g,h,v,w,P)}Wi.sub(o);function zm(c,m,g,h,v,w,P){et.filters.sub(c,m,g,h,\
-v,w,P)&&Wo[c](null,m,g,h,v,w,P)}o.pub=zm;function Wm(){Wi.unsub(o),Aa.delete\
+y,Wi=Jd(Bl);function Nr(c,m,g,h,w,v,P){et.filters.pub(c,m,g,h,w,v,P)&&Wi.pub\
+(c,m,g,h,w,v,P)}Wi.sub(o);function zm(c,m,g,h,w,v,P){et.filters.sub(c,m,g,h,\
+w,v,P)&&Wo[c](null,m,g,h,w,v,P)}o.pub=zm;function Wm(){Wi.unsub(o),Aa.delete\
 (o),oo.clear(),La(Qs,cr,zl),f.remove(),Pe?.remove(),mt("destroy")}o.destroy=\
 Wm;function Bi(){mt("init",e,t),kl(t||e.data,!1),K[F]?Fi(F,K[F]):Mi(),ls=Ae.\
 show&&(Ae.width>0||Ae.height>0),ao=Zt=!0,Ci(e.width,e.height)}return _.forEa\
 ch(_l),j.forEach(Sm),n?n instanceof HTMLElement?(n.appendChild(f),Bi()):n(o,\
 Bi):Bi(),o}xt.assign=tt;xt.fmtNum=Ja;xt.rangeNum=zs;xt.rangeLog=Gs;xt.rangeA\
 sinh=qa;xt.orient=Po;xt.pxRatio=Se;xt.join=Cg;xt.fmtDate=za,xt.tzDate=Eg;xt.\
-sync=Hd;{xt.addGap=vh,xt.clipGaps=Ys;let e=xt.paths={points:Gd};e.linear=Ud,\
-e.stepped=xh,e.bars=kh,e.spline=Ph}var tf=150,Ah=3e4,ef=matchMedia("(prefers\
+sync=Jd;{xt.addGap=wh,xt.clipGaps=Ys;let e=xt.paths={points:Kd};e.linear=Yd,\
+e.stepped=xh,e.bars=kh,e.spline=Ph}var nf=150,Ah=3e4,tf=matchMedia("(prefers\
 -color-scheme: dark)");function yn(e){let{title:t,lines:n,points:o=[],format\
 :r,period:i="the last five minutes"}=e,a=ze(null),l=ze(void 0),[u,f]=re(void\
  0);Ze(()=>{if(a.current===null)return;let R=l.current=new xt(Vh(e,f),[[]],a\
 .current),C=new ResizeObserver(([_])=>{R.setSize({width:_?.contentRect.width\
-??0,height:tf})});C.observe(a.current);let L=()=>R.redraw();return ef.addEve\
-ntListener("change",L),()=>{ef.removeEventListener("change",L),C.disconnect(\
+??0,height:nf})});C.observe(a.current);let L=()=>R.redraw();return tf.addEve\
+ntListener("change",L),()=>{tf.removeEventListener("change",L),C.disconnect(\
 ),R.destroy()}},[]),Ze(()=>{let R=n.map((C,L)=>o.map(_=>_.values[L]??null));\
 l.current?.setData([o.map(({atMs:C})=>C),...R])},[o]);let d=o[u??o.length-1]\
 ,p=(u===void 0?e.total:void 0)??d?.values,y=n.map(([R,C],L)=>s("span",{class\
 :\`key \${C}\`,children:[R," ",s("b",{children:ge(p?.[L],r)})]})),b=u!==void\
- 0&&d&&s("span",{class:"note",children:jn(d.atMs)}),x=o.every(({values:R})=>\
+ 0&&d&&s("span",{class:"note",children:An(d.atMs)}),x=o.every(({values:R})=>\
 R.every(C=>C===null));return s(te,{title:t,tools:[b,...y],children:[s("div",\
 {class:"plot",role:"img","aria-label":\`\${t} in \${i}\`,children:[s("div",{\
 ref:a}),x&&s("p",{class:"note",children:"Nothing measured yet"})]}),e.childr\
 en&&s("p",{class:"note below",children:e.children}),s(Eh,{...e})]})}function\
  Eh({title:e,lines:t,points:n=[],format:o,period:r}){let[i,a]=re(!1),l=[{tit\
-le:\`Time (\${zt})\`,cell:({atMs:u})=>Dr(u)},...t.map(([u],f)=>({title:u,kin\
+le:\`Time (\${zt})\`,cell:({atMs:u})=>jr(u)},...t.map(([u],f)=>({title:u,kin\
 d:"number",cell:({values:d})=>ge(d[f],o)}))];return s("details",{"aria-label\
 ":\`\${e} as a table\`,onToggle:u=>a(u.currentTarget.open),children:[s("summ\
 ary",{children:"Show as a table"}),i&&s(We,{title:\`\${e}: \${r??"ten-second\
- averages"}, newest first\`,columns:l,rows:Fu(n,1e4),idOf:({atMs:u})=>u,empt\
+ averages"}, newest first\`,columns:l,rows:Bu(n,1e4),idOf:({atMs:u})=>u,empt\
 y:"Nothing measured yet"})]})}function Vh({lines:e,format:t,period:n},o){let\
- r=l=>getComputedStyle(document.body).getPropertyValue(\`--\${l}\`),i=l=>Dr(\
+ r=l=>getComputedStyle(document.body).getPropertyValue(\`--\${l}\`),i=l=>jr(\
 l).slice(0,n?5:8),a={stroke:()=>r("muted"),font:\`11px \${r("sans")}\`,ticks\
-:{show:!1}};return{width:300,height:tf,ms:1,padding:[10,28,0,0],legend:{show\
+:{show:!1}};return{width:300,height:nf,ms:1,padding:[10,28,0,0],legend:{show\
 :!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:l})=>o(l.idx?\
 ?void 0)]},scales:{x:{range:({data:[l]})=>{let u=l[l.length-1]??0;return[Mat\
-h.min(l[0]??0,u-Ah),u]}},y:{range:(l,u,f)=>[0,Vu(Math.max(2,f))]}},axes:[{..\
+h.min(l[0]??0,u-Ah),u]}},y:{range:(l,u,f)=>[0,Wu(Math.max(2,f))]}},axes:[{..\
 .a,size:26,space:n?50:90,grid:{show:!1},values:(l,u)=>u.map(i)},{...a,size:6\
 2,grid:{stroke:()=>r("line"),width:1},splits:(l,u,f,d)=>[0,d/2,d],values:(l,\
 u)=>u.map(t)}],series:[{},...e.map(([,l])=>({stroke:()=>r(l),width:2,points:\
 {show:n!==void 0,size:4,fill:()=>r(l)},...e.length===1&&{fill:()=>\`\${r(l)}\
-22\`}}))]}}var nf={records:100,seconds:5},Fh=6e4;function Za(e){return e.ski\
-pped-(e.erased??0)}function of(e){let{active:t,activeMax:n=0,startsMax:o=0,h\
-asStartsLeft:r=!1}=e;return n>0&&t>=n||o>0&&!r}function rf(e){let t=e.filter\
+22\`}}))]}}var of={records:100,seconds:5},Fh=6e4;function Za(e){return e.ski\
+pped-(e.erased??0)}function rf(e){let{active:t,activeMax:n=0,startsMax:o=0,h\
+asStartsLeft:r=!1}=e;return n>0&&t>=n||o>0&&!r}function sf(e){let t=e.filter\
 (({paused:r})=>!r),n=({waiting:r,workers:i})=>r>0&&i.length===0,o=t.filter(r\
 =>!n(r)&&r.oldestMs>=Fh);return{dead:e.filter(({dead:r})=>r>0),skipped:e.fil\
 ter(r=>Za(r)>0),paused:e.filter(({paused:r})=>r),unserved:t.filter(n),limite\
-d:o.filter(of),slow:o.filter(r=>!of(r))}}function sf({lag:e,deleted:t=0},n){\
-return t>0?"deleted":e>=Math.max(nf.records,nf.seconds*n)?"behind":void 0}fu\
+d:o.filter(rf),slow:o.filter(r=>!rf(r))}}function af({lag:e,deleted:t=0},n){\
+return t>0?"deleted":e>=Math.max(of.records,of.seconds*n)?"behind":void 0}fu\
 nction ti(e,t){let n=new Set(e.map(({log:o,name:r})=>\`\${o}/\${r}\`));retur\
-n e.filter(({log:o,name:r})=>{for(let i=t(o)-1;i>0;i-=1)if(!n.has(\`\${vu(o,\
+n e.filter(({log:o,name:r})=>{for(let i=t(o)-1;i>0;i-=1)if(!n.has(\`\${wu(o,\
 i)}/\${r}\`))return!0;return!1})}function Xr(...e){let{paused:t,unserved:n,s\
-low:o,limited:r,...i}=rf(e),a=ae(i.dead,f=>f.dead),l=ae(i.skipped,Za),u=[];i\
+low:o,limited:r,...i}=sf(e),a=ae(i.dead,f=>f.dead),l=ae(i.skipped,Za),u=[];i\
 f(a>0&&u.push({tone:"bad",text:he(a,"dead job")}),l>0&&u.push({tone:"bad",te\
 xt:he(l,"skipped job")}),t.length>0&&u.push({tone:"warn",text:"Paused"}),n.l\
 ength>0&&u.push({tone:"warn",text:"No workers"}),o.length>0){let f=Math.max(\
 ...o.map(d=>d.oldestMs));u.push({tone:"warn",text:\`Jobs wait \${He(f)}\`})}\
 if(r.length>0){let f=Math.max(...r.map(d=>d.oldestMs));u.push({tone:"plain",\
-text:\`Limited: jobs wait \${He(f)}\`})}return u}function ni(e,t){let n=sf(e\
+text:\`Limited: jobs wait \${He(f)}\`})}return u}function ni(e,t){let n=af(e\
 ,t??0);return n==="deleted"?[{tone:"bad",text:"Unread records deleted"}]:n==\
 ="behind"?[{tone:"warn",text:"Consumer behind"}]:[]}function br(e){return e.\
 some(({tone:t})=>t==="bad")?2:Math.min(1,e.length)}function oi(e){let t=Zr(e\
 ,({name:n})=>rt(n));return new Map([...t].map(([n,o])=>[n,ae(o,r=>r.rate??0)\
 ]))}function es(e,t){return ni(e,ae(e.topics,({topic:n})=>t.get(n)??0))}var \
-Xa={tone:"warn",text:"Queue misses partitions"};function af(e,t,n){let o=Zr(\
+Xa={tone:"warn",text:"Queue misses partitions"};function lf(e,t,n){let o=Zr(\
 t??[],({log:a})=>rt(a)),r=Zr(n??[],({log:a})=>rt(a)),i=t!==void 0&&n!==void \
 0;return Array.from(Zr(e,a=>rt(a.name)),([a,l])=>{let[u]=l,f=u.rate===null?n\
 ull:ae(l,b=>b.rate??0),d=Ih(o.get(a)??[]),p=r.get(a)??[],y=ti(p,b=>b===a?l.l\
 ength:1);return{name:a,id:u.id,rate:f,slowest:d,isChecked:i,partitions:l.len\
-gth,records:ae(l,b=>b.endOffset-b.startOffset),hasHoles:l.some(nn),bytes:ae(\
+gth,records:ae(l,b=>b.endOffset-b.startOffset),hasHoles:l.some(on),bytes:ae(\
 l,b=>b.bytes),concerns:[...Xr(...p),...y.length>0?[Xa]:[],...d===void 0?[]:n\
 i(d,f)]}})}function Ih(e){return Array.from(Zr(e,({name:n})=>n).values(),n=>\
 ({...n[0],lag:ae(n,({lag:o})=>o),deleted:ae(n,({deleted:o=0})=>o)})).sort((n\
@@ -1706,21 +1718,21 @@ Ms:{kind:"ageLimit",since:2,format:Lt.logs},keys:{kind:"switch",since:2,form\
 at:Lt.logs},compact:{kind:"switch",since:4,format:Lt.holes},compactAfterMs:{\
 kind:"duration",since:4,format:Lt.holes},tombstoneMs:{kind:"duration",since:\
 4,format:Lt.holes},localBytes:{kind:"sizeLimit",since:4,format:Lt.bucket},lo\
-calMs:{kind:"ageLimit",since:4,format:Lt.bucket}},si=Object.keys(ri),lf=si.f\
-ilter(e=>ri[e].kind==="switch"),uf=si.filter(e=>ri[e].kind!=="switch"),Tw=si\
-.filter(e=>ri[e].format>Lt.logs);function cf(e,t=si){let n=t.filter(o=>e[o]!\
-==void 0);return Object.fromEntries(n.map(o=>[o,e[o]]))}function vr(e){retur\
+calMs:{kind:"ageLimit",since:4,format:Lt.bucket}},si=Object.keys(ri),uf=si.f\
+ilter(e=>ri[e].kind==="switch"),cf=si.filter(e=>ri[e].kind!=="switch"),$v=si\
+.filter(e=>ri[e].format>Lt.logs);function df(e,t=si){let n=t.filter(o=>e[o]!\
+==void 0);return Object.fromEntries(n.map(o=>[o,e[o]]))}function wr(e){retur\
 n J(e,async(t,n)=>{let o=await t.json(A(["logs",e])),i=(await t.list(["logs"\
 ],{prefix:\`\${e}~\`})).filter(({name:a})=>rt(a)===e);return i.sort((a,l)=>s\
-t(a.name)-st(l.name)),er([o,...i],n)})}function el(e,...t){return A(["groups\
+t(a.name)-st(l.name)),sr([o,...i],n)})}function el(e,...t){return A(["groups\
 ","-",...t],{name:e})}function tl(e){let{compactAfterMs:t,tombstoneMs:n}={..\
-.Ko,...e};return[["Compaction",e.compact===!0?"on":"off"],["Compact after",t\
-===0?"no delay":mn(t)],["Tombstone retention",mn(n)]]}function df({log:e,par\
+.or,...e};return[["Compaction",e.compact===!0?"on":"off"],["Compact after",t\
+===0?"no delay":mn(t)],["Tombstone retention",mn(n)]]}function ff({log:e,par\
 titions:t,refusal:n}){let[o,r]=re({count:0}),i=async()=>{let f=[];for(let p \
-of t){let y=await it(...ff(p,{waitMs:0}));f.push({...Te(await y.text()),log:\
+of t){let y=await it(...mf(p,{waitMs:0}));f.push({...Te(await y.text()),log:\
 p})}return r({count:o.count+1,passes:f}),\`Started to compact \${t.length===\
 1?"":\`all \${k(t.length)} partitions of \`}\${e.name}.\`},a=e.compact===!0,\
-l=s(we,{change:i,refusal:n??(a?void 0:"Turn compaction on first."),children:\
+l=s(ve,{change:i,refusal:n??(a?void 0:"Turn compaction on first."),children:\
 "Compact now"}),u=[...tl(e),...a?qh(t):[]];return s(te,{id:"compaction",titl\
 e:"Compaction",tools:l,children:s("div",{class:"card-body",children:[s("p",{\
 class:"note",children:["Compaction keeps only the newest record of each key.\
@@ -1729,60 +1741,60 @@ the settings"})]}),s(Ce,{as:"list",facts:u}),o.passes&&s(Hh,{first:o.passes}\
 ,o.count)]})})}function qh(e){let t=({startOffset:r,compactedOffset:i=0})=>M\
 ath.max(r,i),n=ae(e,r=>r.endOffset-t(r)),o=["Compacted up to",\`offset \${k(\
 ae(e,t))}\`];return[...e.length===1?[o]:[],["Not compacted yet",he(n,"record\
-")]]}function ff({name:e,id:t},n){let o=JSON.stringify({...n,logId:t});retur\
+")]]}function mf({name:e,id:t},n){let o=JSON.stringify({...n,logId:t});retur\
 n[A(["logs",e,"compaction"]),{method:"POST",body:o}]}function Hh({first:e}){\
 let[t,n]=re(!1),o=J("passes",async(u,f=e)=>{let d=[...f];for(let[p,{log:y,of\
-fset:b,isDone:x}]of f.entries()){if(x)continue;let R=await u.json(...ff(y,{o\
+fset:b,isDone:x}]of f.entries()){if(x)continue;let R=await u.json(...mf(y,{o\
 ffset:b,waitMs:1e3}));if(d[p]={...R,log:y},!R.isDone)break}return d},{everyM\
 s:200,isPaused:t}),r=o.value??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=ae(r,(\
 {progress:u})=>u)/r.length,a=Xe(ae(r,({log:u})=>u.bytes)),l=Xe(ae(r,({bytes:\
 u})=>u));return s(M,{children:[s("p",{id:"pass",role:"status",children:t?\`T\
 he pass has ended. The size went from \${a} to \${l}.\`:"Compacting\\u2026"}\
 ),!t&&s("progress",{"aria-label":"Compacted",value:i,max:1}),o.problem&&s(B,\
-{of:o,what:"the progress"})]})}var mf=Object.fromEntries(lf.map(e=>[e,!1])),\
-Jh=Object.fromEntries(uf.map(e=>[e,0]));function pf(){let e={fields:pa,value\
-s:mf},t=async o=>{let r=Vn(o,"name");return await Zo(A(["logs",r]),Xn(o,e),\`\
+{of:o,what:"the progress"})]})}var pf=Object.fromEntries(uf.map(e=>[e,!1])),\
+Jh=Object.fromEntries(cf.map(e=>[e,0]));function gf(){let e={fields:pa,value\
+s:pf},t=async o=>{let r=Vn(o,"name");return await Ko(A(["logs",r]),Xn(o,e),\`\
 The log \${r}\`),Ke(H(["logs",r])),\`Created the log \${r}.\`},n=s(M,{childr\
-en:[s(ar,{title:"Name",name:"name"}),s(Yn,{...e})]});return s(we,{form:{titl\
-e:"Create a log",body:n,verb:"Create",submit:t},refusal:vt(void 0,"admin"),i\
-sPrimary:!0,children:"Create a log"})}function ii({topic:e}){let t=vr(e),n=v\
+en:[s(ar,{title:"Name",name:"name"}),s(Yn,{...e})]});return s(ve,{form:{titl\
+e:"Create a log",body:n,verb:"Create",submit:t},refusal:wt(void 0,"admin"),i\
+sPrimary:!0,children:"Create a log"})}function ii({topic:e}){let t=wr(e),n=w\
 t(e,"admin"),o=t.value?.logs??[],[r]=o;if(r===void 0)return s(B,{of:t,what:"\
 the settings"});let{id:i,retentionMs:a,retentionBytes:l,keys:u}=r;return s(t\
 e,{id:"settings",title:"Settings",tools:s(M,{children:[s(zh,{log:r,partition\
 s:o,refusal:n}),s(Wh,{log:r,partitions:o,refusal:n})]}),children:s("div",{cl\
-ass:"card-body",children:[s(gf,{log:r,partitions:o}),s(Ce,{as:"list",facts:[\
+ass:"card-body",children:[s(hf,{log:r,partitions:o}),s(Ce,{as:"list",facts:[\
 ["Retention by age",a===0?"no limit":mn(a)],["Retention by size",l===0?"no l\
-imit":Xe(l)],["Index by key",u===!0?Qh(o):"off"],...tl(r),...Mc(r,o),["Id",i\
+imit":Xe(l)],["Index by key",u===!0?Qh(o):"off"],...tl(r),...Rc(r,o),["Id",i\
 ]]})]})})}function Qh(e){let t=ae(e,r=>r.endOffset-(r.indexedOffset??r.endOf\
 fset)),n=ae(e,({indexBytes:r=0})=>r),o=n>0?\`on, \${Xe(n)} on disk\`:"on";re\
 turn t>0?\`\${o}; this node still has to index \${he(t,"record")}\`:o}functi\
-on gf({log:e,partitions:t}){return t.length===1?null:s("p",{children:["These\
+on hf({log:e,partitions:t}){return t.length===1?null:s("p",{children:["These\
  settings apply to each of the ",k(t.length)," partitions of the topic"," ",\
 S(e.name),"."]})}function zh({log:e,partitions:t,refusal:n}){let{name:o,id:r\
-}=e,i={...mf,...Jh,...Ko,...cf(e)},a={fields:pa,values:i},l=async f=>{let d=\
+}=e,i={...pf,...Jh,...or,...df(e)},a={fields:pa,values:i},l=async f=>{let d=\
 JSON.stringify(Xn(f,a));return d==="{}"?"Nothing was changed.":(await it(A([\
 "logs",o,"cursors"],{logId:r})).catch(yo),await Ye(A(["logs",o]),{method:"PU\
 T",body:d}),\`Changed the settings of \${t.length===1?"":\`all \${k(t.length\
-)} partitions of \`}\${o}.\`)},u=s(M,{children:[s(gf,{log:e,partitions:t}),s\
+)} partitions of \`}\${o}.\`)},u=s(M,{children:[s(hf,{log:e,partitions:t}),s\
 (Yn,{...a}),s("p",{class:"note",children:"A lower retention deletes the olde\
 r records permanently. Compaction permanently deletes all but the newest rec\
 ord of each key. Records beyond the local retention stay only in the bucket,\
- if there is one."})]});return s(we,{form:{title:\`Change the settings of \$\
+ if there is one."})]});return s(ve,{form:{title:\`Change the settings of \$\
 {S(o)}\`,body:u,verb:"Save",submit:l},refusal:n,label:"Change the settings",\
 children:"Change"})}function Wh({log:{name:e,id:t},partitions:n,refusal:o}){\
 let r=n.length===1?"log":"topic",i=n.length===1?"":\`all \${k(n.length)} par\
 titions with \`,a=ae(n,f=>f.endOffset-f.startOffset),l=async()=>(await Ye(A(\
 ["logs",e],{id:t}),{method:"DELETE"}),Ke(H([]),"replace"),\`Deleted the \${r\
-} \${e}.\`),u=s("p",{children:["This deletes ",i,Rs(n),he(a,"record"),", and\
+} \${e}.\`),u=s("p",{children:["This deletes ",i,As(n),he(a,"record"),", and\
  the ",r,"'s cursors, queues and schedules. You can't undo it."]});return s(\
-we,{change:l,refusal:o??(t===0?"The default log can't be deleted.":void 0),q\
+ve,{change:l,refusal:o??(t===0?"The default log can't be deleted.":void 0),q\
 uestion:{title:\`Delete the \${r} \${S(e)}?\`,body:u,verb:"Delete",name:e},i\
 sDangerous:!0,children:["Delete the ",r]})}var ai="proglog-job";function li(\
 {attempt:e,addedAtMs:t,startedAtMs:n,endedAtMs:o},r){if(n===void 0)return{wa\
 itMs:null,runMs:null};let i=r?.endedAtMs??(e===1?t:void 0);return{waitMs:i==\
-=void 0?null:Math.max(0,n-i),runMs:Math.max(0,o-n)}}function hf({timestampMs\
+=void 0?null:Math.max(0,n-i),runMs:Math.max(0,o-n)}}function yf({timestampMs\
 :e,headers:t},{offset:n,endedAtMs:o},r){return e>o&&t?.[ai]!==\`\${r}/\${n}\`\
-}var nl=2e4,Bh=2e3,Gh=12*2**20;async function bf(e,{queueId:t,fromMs:n,toMs:\
+}var nl=2e4,Bh=2e3,Gh=12*2**20;async function wf(e,{queueId:t,fromMs:n,toMs:\
 o},r){let i=\`timestamp:\${new Date(n).toISOString()}\`,{messages:a,startOff\
 set:l,endOffset:u}=Te(await e({from:i,limit:1})),f=a[0]?.offset??u,d=Math.ma\
 x(f,u-nl),p=r!==void 0&&r.next<=u?r:void 0,y=p?.held.filter(({offset:C})=>C>\
@@ -1800,15 +1812,15 @@ p,l.get(p.offset));a[Math.floor((d-i)/r)]?.push({outcome:p.outcome,...y}),l.\
 set(p.offset,p)}let u=a.flat();if(u.length===0)return;let f=d=>({total:d(u),\
 points:a.map((p,y)=>{let b=i+y*r;return{atMs:b,values:b+r<=t?[null,null]:d(p\
 )}})});return{ends:f(d=>[d.filter(({outcome:p})=>p==="done").length,d.filter\
-(({outcome:p})=>p==="retry"||p==="dead").length]),waiting:f(d=>yf(d.flatMap(\
-({waitMs:p})=>p??[]))),running:f(d=>yf(d.flatMap(({runMs:p})=>p??[])))}}func\
-tion yf(e){return e.sort((t,n)=>t-n),[.5,.95].map(t=>e[Math.ceil(t*e.length)\
+(({outcome:p})=>p==="retry"||p==="dead").length]),waiting:f(d=>bf(d.flatMap(\
+({waitMs:p})=>p??[]))),running:f(d=>bf(d.flatMap(({runMs:p})=>p??[])))}}func\
+tion bf(e){return e.sort((t,n)=>t-n),[.5,.95].map(t=>e[Math.ceil(t*e.length)\
 -1]??null)}var ui={hour:{spanMs:36e5,stepMs:6e4,step:"minute"},day:{spanMs:8\
-64e5,stepMs:18e5,step:"half hour"}},wf={keys:!0,retentionMs:7*ui.day.spanMs}\
+64e5,stepMs:18e5,step:"half hour"}},_f={keys:!0,retentionMs:7*ui.day.spanMs}\
 ,Uh=[["Done","green"],["Failed","red"]],Yh=[["Median","blue"],["p95","amber"\
-]];function _f({queue:e,log:t}){let n=Z.value.query.period==="day"?"day":"ho\
+]];function xf({queue:e,log:t}){let n=Z.value.query.period==="day"?"day":"ho\
 ur",{spanMs:o,step:r}=ui[n],i=J(\`\${t} \${n}\`,async(d,p)=>{let y=async x=>\
-d.text(A(["logs",t,"data"],{...x,consistency:"local"})),b=Lu();return bf(y,{\
+d.text(A(["logs",t,"data"],{...x,consistency:"local"})),b=xu();return wf(y,{\
 queueId:e.id,fromMs:b-o,toMs:b},p)},{everyMs:5e3,everyMsMax:12e4}),a=i.value\
 ,l=Jt(()=>a&&vf(a,ui[n]),[a]),u=\`the last \${n}\`,f={period:u,lines:Yh,form\
 at:He};return a===void 0&&i.problem?s(B,{of:i,what:"the events"}):s("div",{i\
@@ -1817,40 +1829,40 @@ d:"trends",children:[s("div",{class:"row",children:[s("nav",{class:"switch",\
 ef:W({period:d}),"aria-current":d===n?"true":void 0,children:["Last ",d]}))}\
 ),s("span",{class:"note",children:[a===void 0&&"Loading\\u2026",a&&!l&&a.gap\
 !=="limit"&&\`No events in \${u}.\`,l&&a?.gap==="start"&&\`The oldest event \
-is from \${jn(a.fromMs)}. \`,l&&\`Each point is one \${r}. Waiting includes \
+is from \${An(a.fromMs)}. \`,l&&\`Each point is one \${r}. Waiting includes \
 delays and backoff.\`]})]}),s(B,{of:i,what:"the events"}),a?.gap==="limit"&&\
 s("p",{class:"notice warn",children:[s("strong",{children:["This doesn't cov\
 er the whole ",n,"."]})," The page reads at most"," ",k(nl)," events of the \
-log ",S(t),". It shows those from"," ",jn(a.fromMs)," to ",jn(a.toMs),"."]})\
+log ",S(t),". It shows those from"," ",An(a.fromMs)," to ",An(a.toMs),"."]})\
 ,l&&s("div",{class:"trio",children:[s(yn,{title:"Attempts",period:u,lines:Uh\
 ,format:Qt,...l.ends}),s(yn,{title:"Waiting",...f,...l.waiting}),s(yn,{title\
 :"Running",...f,...l.running})]})]})}function ci(e){return s("div",{id:"even\
 ts-offer",class:"row",children:[s("span",{class:"note",children:"With events\
 , you see each job's attempts, and plots of the last hour and day."}),s(Zh,{\
-...e})]})}async function xf({log:e,name:t,id:n},o){let r=JSON.stringify({id:\
+...e})]})}async function kf({log:e,name:t,id:n},o){let r=JSON.stringify({id:\
 n,events:o});await Ye(A(["logs",e,"queues",t]),{method:"PUT",body:r})}functi\
 on Zh({queue:e,refusal:t}){let n=async r=>{let i=Vn(r,"events"),a=A(["logs",\
-i]);return await it(a).catch(async l=>ht(l).code==="unknown-log"?Zo(a,wf,\`T\
-he log \${i}\`):yo(l)),await xf(e,i),\`From now on, each attempt has an even\
+i]);return await it(a).catch(async l=>ht(l).code==="unknown-log"?Ko(a,_f,\`T\
+he log \${i}\`):yo(l)),await kf(e,i),\`From now on, each attempt has an even\
 t in the log \${i}.\`},o=s(M,{children:[s("p",{children:"The end of each att\
 empt appends a record to another log. Earlier attempts get none."}),s("label\
 ",{children:["Log for the events",s("input",{name:"events",type:"text",requi\
 red:!0,spellcheck:!1,autocapitalize:"off",defaultValue:\`\${e.log.replace(/[\
 ^\\w.-]/g,"-")}-events\`})]}),s("p",{class:"note",children:["It needs an ind\
 ex by key. If the log is missing, it's created and keeps its records for"," \
-",He(wf.retentionMs),". That needs the admin permission."]})]});return s(we,\
+",He(_f.retentionMs),". That needs the admin permission."]})]});return s(ve,\
 {form:{title:"Turn on events",body:o,verb:"Turn on",submit:n},refusal:t,chil\
-dren:"Turn on events"})}function kf({queue:e,refusal:t}){return s(we,{change\
-:async()=>xf(e,null).then(()=>"Turned off the events."),question:{title:"Tur\
+dren:"Turn on events"})}function Sf({queue:e,refusal:t}){return s(ve,{change\
+:async()=>kf(e,null).then(()=>"Turned off the events."),question:{title:"Tur\
 n off events?",body:s("p",{children:"Later attempts get no event. The log ke\
 eps the events that it has."}),verb:"Turn off"},refusal:t,children:"Turn off\
- events"})}var Xh=20,{events:z_,...Sf}={...nc,...da};function di(e){let t={f\
-ields:ga,values:Sf},n=async r=>{let[i,a]=[e.log?.name??Vn(r,"log"),Vn(r,"nam\
+ events"})}var Xh=20,{events:U_,...Pf}={...oc,...da};function di(e){let t={f\
+ields:ga,values:Pf},n=async r=>{let[i,a]=[e.log?.name??Vn(r,"log"),Vn(r,"nam\
 e")],l=fe(r,"from"),u=l==="offset"?Number(fe(r,"offset")):l,f=["logs",i,"que\
-ues",a],d={...Xn(r,t),from:u,logId:e.log?.id};return await Zo(A(f),d,\`The q\
+ues",a],d={...Xn(r,t),from:u,logId:e.log?.id};return await Ko(A(f),d,\`The q\
 ueue \${a}\`),Ke(H(f)),\`Created the queue \${a}.\`},o=s(M,{children:[s(ey,{\
-...e}),s(ar,{title:"Name",name:"name"}),s(ty,{}),s(Yn,{...t})]});return s(we\
-,{form:{title:"Create a queue",body:o,verb:"Create",submit:n},refusal:vt(e.l\
+...e}),s(ar,{title:"Name",name:"name"}),s(ty,{}),s(Yn,{...t})]});return s(ve\
+,{form:{title:"Create a queue",body:o,verb:"Create",submit:n},refusal:wt(e.l\
 og?.name),isPrimary:e.log===void 0,children:"Create a queue"})}function ey({\
 log:e,logs:t}){let[n,o]=re(""),r=e??t.find(({name:a})=>a===n.trim()),i=t.fil\
 ter(({name:a})=>a.includes(n)).slice(0,Xh);return s(M,{children:[e===void 0&\
@@ -1866,9 +1878,9 @@ nChange:n=>t(n.currentTarget.value==="offset"),children:[s("option",{value:"\
 earliest",children:"the oldest record"}),s("option",{value:"latest",children\
 :"the next new record"}),s("option",{value:"offset",children:"at an offset"}\
 )]})]}),e&&s("label",{children:["Offset",s("input",{name:"offset",type:"numb\
-er",min:0,required:!0})]})]})}function Pf(e){let{queue:t}=e,{only:n,activeMa\
+er",min:0,required:!0})]})]})}function Cf(e){let{queue:t}=e,{only:n,activeMa\
 x:o,startsMax:r,startsPerMs:i}={...da,...t},a=\`\${k(r)} in \${He(i)}\`,l=s(\
-M,{children:[s(ny,{...e}),t.events!=null&&s(kf,{...e}),s(oy,{...e})]});retur\
+M,{children:[s(ny,{...e}),t.events!=null&&s(Sf,{...e}),s(oy,{...e})]});retur\
 n s(te,{id:"settings",title:"Settings",tools:l,children:s("div",{class:"card\
 -body",children:s(Ce,{as:"list",facts:[["Attempts",k(t.attempts)],["Initial \
 backoff",He(t.backoffMs)],["Maximum backoff",He(t.backoffMsMax)],["Lease",He\
@@ -1878,10 +1890,10 @@ oncurrency limit",o===0?"no limit":k(o)],["Rate limit",r===0?"no limit":a],[\
 "Priorities",t.priorities===!0?"on":"off"],["Events",t.events==null?"off":s(\
 "a",{href:H(["logs",t.events]),children:S(t.events)})],["Id",t.id]]})})})}fu\
 nction ny({queue:e,refusal:t}){let{log:n,name:o,id:r,workers:i,events:a,...l\
-}=e,u={fields:ga,values:{...Sf,...l}},f=async p=>{let y=Xn(p,u);if(Object.ke\
+}=e,u={fields:ga,values:{...Pf,...l}},f=async p=>{let y=Xn(p,u);if(Object.ke\
 ys(y).length===0)return"Nothing was changed.";let b=JSON.stringify({...y,id:\
 r});return await Ye(A(["logs",n,"queues",o]),{method:"PUT",body:b}),\`Change\
-d the settings of \${o}.\`},d=s(Yn,{...u});return s(we,{form:{title:\`Change\
+d the settings of \${o}.\`},d=s(Yn,{...u});return s(ve,{form:{title:\`Change\
  the settings of \${S(o)}\`,body:d,verb:"Save",submit:f},refusal:t,label:"Ch\
 ange the settings",children:"Change"})}function oy({queue:e,refusal:t}){let{\
 log:n,name:o,id:r,waiting:i,active:a,delayed:l,dead:u}=e,f=async()=>(await Y\
@@ -1889,56 +1901,56 @@ e(A(["logs",n,"queues",o],{id:r}),{method:"DELETE"}),Ke(H(["logs",n],{tab:"q\
 ueues"}),"replace"),\`Deleted the queue \${o}.\`),d=s("p",{children:["The qu\
 eue has ",he(i+a+l+u,"unfinished job"),". The records stay in the log ",S(n)\
 ,". A worker that starts later may create the queue again, and then gets job\
-s that were already done."]});return s(we,{change:f,refusal:t,question:{titl\
+s that were already done."]});return s(ve,{change:f,refusal:t,question:{titl\
 e:\`Delete the queue \${S(o)}?\`,body:d,verb:"Delete",name:o},isDangerous:!0\
-,children:"Delete the queue"})}var ry={tone:"plain",text:"Still counting"},C\
+,children:"Delete the queue"})}var ry={tone:"plain",text:"Still counting"},M\
 f=[["Waiting",({waiting:e})=>e],["Active",({active:e})=>e],["Delayed",({dela\
 yed:e})=>e],["Dead",({dead:e})=>e],["Done",({done:e})=>e],["Workers",({worke\
 rs:e})=>e.length]];function sy(e){let t=n=>Xr(n).concat(e.has(n)?Xa:[]);retu\
 rn[{title:"Name",cell:({log:n,name:o})=>s(M,{children:[s("a",{href:H(["logs"\
 ,n,"queues",o]),children:S(o)}),s("span",{class:"sub",children:S(n)})]}),ran\
-k:({name:n})=>n},{title:"Status",kind:"wide",cell:n=>s(on,{of:t(n).concat(n.\
-counting?ry:[])}),rank:n=>br(t(n))},...Cf.map(([n,o])=>({title:n,kind:"numbe\
+k:({name:n})=>n},{title:"Status",kind:"wide",cell:n=>s(nn,{of:t(n).concat(n.\
+counting?ry:[])}),rank:n=>br(t(n))},...Mf.map(([n,o])=>({title:n,kind:"numbe\
 r",cell:r=>k(o(r)),rank:o}))]}function ts(e){let t=e===void 0?["queues"]:["l\
 ogs",e,"queues"];return J(t.join("/"),async n=>n.list(t))}function ol(e){ret\
-urn Cf.map(([t,n])=>{let o=e&&ae(e,n);return[t,ge(o,k),t==="Dead"&&!!o&&"bad\
-"]})}function Mf({logs:e}){let t=ts();return s(M,{children:[s(Je,{title:"Que\
+urn Mf.map(([t,n])=>{let o=e&&ae(e,n);return[t,ge(o,k),t==="Dead"&&!!o&&"bad\
+"]})}function Rf({logs:e}){let t=ts();return s(M,{children:[s(Je,{title:"Que\
 ues",children:s(di,{logs:e})}),s(Ce,{as:"tiles",facts:ol(t.value)}),s(rl,{qu\
 eues:t,logs:e})]})}function rl(e){let{queues:t,logs:n=[],tools:o}=e,r=new Ma\
 p(n.map(({name:a,partitions:l})=>[rt(a),l])),i=ti(t.value??[],a=>r.get(a)??1\
 );return s(M,{children:[s(B,{of:t,what:"the queues"}),s(_t,{title:"All queue\
 s",columns:sy(new Set(i)),tools:o,rows:t.value,hasFailed:t.problem!==void 0,\
 idOf:({id:a})=>a,textOf:({log:a,name:l})=>\`\${a}/\${l}\`,order:"Status",emp\
-ty:"There are no queues. Create one, or start a worker."})]})}var Nf=({recor\
-ds:e})=>e,Rf=({slowest:e})=>e?.lag??-1,iy=[{title:"Name",cell:({name:e,parti\
+ty:"There are no queues. Create one, or start a worker."})]})}var Tf=({recor\
+ds:e})=>e,Nf=({slowest:e})=>e?.lag??-1,iy=[{title:"Name",cell:({name:e,parti\
 tions:t})=>s(M,{children:[s("a",{href:H([t>1?"topics":"logs",e]),children:S(\
 e)}),t>1&&s("span",{class:"sub",children:he(t,"partition")})]}),rank:({name:\
 e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.le\
-ngth>0?s(on,{of:e}):"\\u2013",rank:e=>br(e.concerns)*1e15+(e.concerns.length\
->0?Rf(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>ge(e,Qt),rank\
-:({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>Cs(e.records,e.has\
-Holes),rank:Nf},{title:"Size",kind:"number",cell:({bytes:e})=>Xe(e),rank:({b\
+ngth>0?s(nn,{of:e}):"\\u2013",rank:e=>br(e.concerns)*1e15+(e.concerns.length\
+>0?Nf(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>ge(e,Qt),rank\
+:({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>Ds(e.records,e.has\
+Holes),rank:Tf},{title:"Size",kind:"number",cell:({bytes:e})=>Xe(e),rank:({b\
 ytes:e})=>e},{title:"Slowest consumer",kind:"long",cell:({slowest:e})=>e?s(a\
 y,{cursor:e}):"\\u2013"},{title:"Lag",kind:"number",cell:({slowest:e})=>ge(e\
-?.lag,k),rank:Rf}];function ay({cursor:e}){let{log:t,name:n,group:o}=e,r=o==\
+?.lag,k),rank:Nf}];function ay({cursor:e}){let{log:t,name:n,group:o}=e,r=o==\
 =void 0?H(["logs",t],{tab:"cursors"}):H(["groups",o]);return s("a",{href:r,c\
-hildren:S(o??n)})}function Tf({logs:e}){let t=J("cursors",async u=>u.list(["\
-cursors"]),{isPaused:e.value===void 0}),n=ts(),o=Jt(()=>e.value&&af(e.value.\
+hildren:S(o??n)})}function Lf({logs:e}){let t=J("cursors",async u=>u.list(["\
+cursors"]),{isPaused:e.value===void 0}),n=ts(),o=Jt(()=>e.value&&lf(e.value.\
 logs,t.value,n.value),[e.value,t.value,n.value]),r=t.value&&o?.filter(({conc\
 erns:u})=>u.length>0).length,i=t.value&&ae(t.value,u=>u.lag),a=o?.some(u=>u.\
 hasHoles)===!0,l=n.value&&ae(n.value,u=>u.dead);return s(M,{children:[s(Je,{\
-title:"Logs",children:s(pf,{})}),s(B,{of:e,what:"the logs"}),s(B,{of:t,what:\
+title:"Logs",children:s(gf,{})}),s(B,{of:e,what:"the logs"}),s(B,{of:t,what:\
 "the cursors"}),s(B,{of:n,what:"the queues"}),s("div",{class:"summary",child\
-ren:[s(Ce,{as:"tiles",facts:[["Logs",ge(o?.length,k)],[Go(a),ge(o&&ae(o,Nf),\
+ren:[s(Ce,{as:"tiles",facts:[["Logs",ge(o?.length,k)],[er(a),ge(o&&ae(o,Tf),\
 k)],["Size",ge(o&&ae(o,({bytes:u})=>u),Xe)],["Need attention",ge(r,k),!!r&&"\
 warn"],["Total lag",ge(i,k)],["Dead jobs",ge(l,k),!!l&&"bad"]]}),s(sl,{title\
 :"Appends to all logs",of:e.value})]}),s(_t,{title:"All logs",columns:iy,row\
 s:o,hasFailed:e.problem!==void 0,idOf:({id:u})=>u,textOf:({name:u,slowest:f}\
 )=>\`\${u} \${f?.group??f?.name??""}\`,order:"Status",empty:"There are no lo\
-gs that you may read."}),s(Pc,{})]})}function sl(e){let t=[["Records/s","blu\
+gs that you may read."}),s(Cc,{})]})}function sl(e){let t=[["Records/s","blu\
 e"]];return s(yn,{title:e.title,lines:t,points:e.of?.points,format:Qt})}var \
-ly=1e3,uy=5e3;function Lf(e){let{status:t}=e,n=Jr(t===void 0);if(t===void 0)\
-return s(Je,{title:"Cluster"});let{tone:o,title:r,text:i}=js(t),a=t.readOnly\
+ly=1e3,uy=5e3;function Of(e){let{status:t}=e,n=Jr(t===void 0);if(t===void 0)\
+return s(Je,{title:"Cluster"});let{tone:o,title:r,text:i}=$s(t),a=t.readOnly\
 ||t.leader===null;return s(M,{children:[s(Je,{title:"Cluster",children:s("sp\
 an",{class:"note",children:["Id ",s("code",{children:t.clusterId??"none yet"\
 })]})}),s("p",{id:"verdict",class:\`notice \${o}\`,children:[s("strong",{chi\
@@ -1947,10 +1959,10 @@ me??"none")],["Writes",a?"refused":"accepted",a&&"bad"],["Term",k(t.term)],[\
 "Commit index",k(t.commitIndex)],["Applied index",k(t.appliedIndex)],["Defau\
 lt log's end",k(t.endOffset)]]}),s(dy,{status:t}),s("div",{class:"pair",chil\
 dren:[s(sl,{title:"Appends to all logs",of:e.logs.value}),s(my,{status:t})]}\
-),s(Cc,{of:n}),s(Qr,{findings:n?.findings??[]})]})}var fi=({node:e},t)=>t===\
-e.id&&e.name===Yo.value;function Of(e){let t=Bu(e.httpAddr,location);return \
+),s(Mc,{of:n}),s(Qr,{findings:n?.findings??[]})]})}var fi=({node:e},t)=>t===\
+e.id&&e.name===Go.value;function Df(e){let t=Hu(e.httpAddr,location);return \
 t===void 0?s(M,{children:S(e.name)}):s("a",{href:t,children:S(e.name)})}func\
-tion Df(e){return S(e).split(/(?=\\.[a-z])/i).map(t=>s(M,{children:[t,s("wbr\
+tion jf(e){return S(e).split(/(?=\\.[a-z])/i).map(t=>s(M,{children:[t,s("wbr\
 ",{})]}))}function il(e){return e!==null?s(M,{children:k(e)}):s("span",{clas\
 s:"note",children:"unknown"})}var cy=[{title:"Role",cell:({role:e,voter:t,is\
 Standby:n})=>s(M,{children:[s("span",{class:\`chip \${e}\`,children:e}),s("s\
@@ -1962,55 +1974,55 @@ S(n)]}),s("span",{class:"sub",children:t===null?"":t===0?"now":\`\${He(t)} a\
 go\`})]})},{title:"Lag in entries",kind:"number",cell:({lag:e})=>(e??0)<ly?i\
 l(e):s("b",{class:"warn",children:il(e)})},{title:"Match index",kind:"number\
 ",cell:({matchIndex:e})=>il(e)},{title:"gRPC address",cell:({rpcAddr:e})=>s(\
-"code",{children:Df(e)})}];function dy({status:e}){let{members:t,node:n,lead\
-er:o,source:r}=e,a=\`As only \${S(Ds(n,t))} sees them, because it has no con\
+"code",{children:jf(e)})}];function dy({status:e}){let{members:t,node:n,lead\
+er:o,source:r}=e,a=\`As only \${S(js(n,t))} sees them, because it has no con\
 tact with a leader\`,l=r==="leader"?"As the leader sees them":a,u=fi(e,o?.id\
 )?"As this node, the leader, sees them":l;return s(te,{id:"members",title:"M\
 embers",tools:s("span",{class:"note",children:u}),children:s(We,{title:"Memb\
 ers",columns:[{title:"Member",cell:d=>{let p=Object.entries(d.tags??{}).map(\
-y=>y.join("="));return s(M,{children:[fi(e,d.id)?S(d.name):s(Of,{...d}),fi(e\
+y=>y.join("="));return s(M,{children:[fi(e,d.id)?S(d.name):s(Df,{...d}),fi(e\
 ,d.id)&&s("span",{class:"note",children:" this node"}),[d.httpAddr,...p].map\
-(y=>s("code",{class:"sub",children:Df(y)}))]})}},...cy],rows:t.toSorted((d,p\
+(y=>s("code",{class:"sub",children:jf(y)}))]})}},...cy],rows:t.toSorted((d,p\
 )=>d.name.localeCompare(p.name,"en",{numeric:!0})),idOf:({id:d})=>d,empty:"T\
 his node doesn't belong to a cluster yet."})})}function fy(e,t){let n={atMs:\
-Ue.wallNow(),histogram:Au(e)},{samples:o=[],points:r}=t??{},i=o.filter(u=>u.\
-atMs>=n.atMs-uy),a=i[0]??o.at(-1),l=[.5,.99].map(u=>Eu(a?.histogram,n.histog\
-ram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],points:bo(r,{atMs:n.atMs,va\
+Ue.wallNow(),histogram:Qu(e)},{samples:o=[],points:r}=t??{},i=o.filter(u=>u.\
+atMs>=n.atMs-uy),a=i[0]??o.at(-1),l=[.5,.99].map(u=>zu(a?.histogram,n.histog\
+ram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],points:wo(r,{atMs:n.atMs,va\
 lues:l})}}function my({status:e}){let{leader:t}=e,n=fi(e,t?.id),{value:o,pro\
 blem:r}=J("metrics",async(a,l)=>fy(await a.text("metrics"),l),{hasRates:!0,w\
 eight:4,isPaused:!n});return s(yn,{title:"Append latency",lines:[["p50","blu\
 e"],["p99","amber"]],points:o?.points,format:He,children:[n?r?.message??"App\
 ends that this node answered, estimated from a histogram.":"Only the leader \
-measures appends.",!n&&t&&s(M,{children:[" See ",s(Of,{...t}),"."]})]})}var \
-jf=5,py={stable:"good",rebalancing:"warn",empty:"plain"};function al(e=""){r\
+measures appends.",!n&&t&&s(M,{children:[" See ",s(Df,{...t}),"."]})]})}var \
+$f=5,py={stable:"good",rebalancing:"warn",empty:"plain"};function al(e=""){r\
 eturn J(e,async t=>t.list(["groups"],{topic:e}))}function ll({state:e}){retu\
-rn s(Le,{tone:py[e],children:e})}function $f({logs:e}){return s(M,{children:\
+rn s(Le,{tone:py[e],children:e})}function Af({logs:e}){return s(M,{children:\
 [s(Je,{title:"Consumer groups"}),s(ul,{groups:al(),logs:e})]})}function ul(e\
 ){let{groups:t}=e,n=oi(e.logs);return s(M,{children:[s(B,{of:t,what:"the gro\
 ups"}),s(_t,{title:"All consumer groups",columns:[{title:"Name",cell:({name:\
 r})=>s("a",{href:H(["groups",r]),children:S(r)}),rank:({name:r})=>r},{title:\
-"Status",kind:"wide",cell:r=>s(on,{of:es(r,n)}),rank:r=>br(es(r,n))},{title:\
+"Status",kind:"wide",cell:r=>s(nn,{of:es(r,n)}),rank:r=>br(es(r,n))},{title:\
 "State",cell:({state:r})=>s(ll,{state:r})},{title:"Members",kind:"number",ce\
 ll:({memberCount:r})=>k(r),rank:({memberCount:r})=>r},{title:"Lag",kind:"num\
-ber",cell:r=>s(rr,{...r}),rank:({lag:r})=>r},{title:"Topics",kind:"long",cel\
+ber",cell:r=>s(tr,{...r}),rank:({lag:r})=>r},{title:"Topics",kind:"long",cel\
 l:({topics:r})=>s(gy,{topics:r})}],rows:t.value,hasFailed:t.problem!==void 0\
 ,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i.map(({topic:a})=>a)]\
 .join(" "),order:"Status",empty:"There are no groups. A group appears when a\
- Kafka consumer joins it."})]})}function gy({topics:e}){let t=e.length-jf;re\
-turn s("span",{class:"row",children:[e.slice(0,jf).map(({topic:n})=>s("a",{h\
+ Kafka consumer joins it."})]})}function gy({topics:e}){let t=e.length-$f;re\
+turn s("span",{class:"row",children:[e.slice(0,$f).map(({topic:n})=>s("a",{h\
 ref:H(["topics",n]),children:S(n)})),t>0&&s("span",{class:"note",children:["\
-and ",k(t)," more"]}),e.length===0&&"\\u2013"]})}function Af(e){let t=el(e.n\
+and ",k(t)," more"]}),e.length===0&&"\\u2013"]})}function Ef(e){let t=el(e.n\
 ame),n=J(t,async i=>i.json(t)),o=n.problem?.code==="unknown-cursor",r=o?void\
  0:n.value;return s(M,{children:[s(Je,{title:e.name,above:[["Consumer groups\
-",H(["groups"])]],beside:r&&s(on,{of:es(r,oi(e.logs))})}),s(B,{of:o?{problem\
+",H(["groups"])]],beside:r&&s(nn,{of:es(r,oi(e.logs))})}),s(B,{of:o?{problem\
 :n.problem}:n,what:"this group"}),r&&s(hy,{group:r})]})}function hy({group:e\
 }){let{state:t,memberCount:n,topics:o,partitions:r,lag:i,deleted:a=0}=e,l=Z.\
 value.query.tab==="members"?"members":"lag";return s(M,{children:[s(Ce,{as:"\
 tiles",facts:[["State",s(ll,{state:t})],["Members",k(n)],["Topics",k(o.lengt\
 h)],["Partitions",k(r.length)],["Lag",k(i)],["Deleted unread",k(a),a>0&&"bad\
 "]]}),s(Un,{current:l,tabs:[["lag","Lag"],["members","Members",k(n)]]}),l===\
-"lag"&&s(yy,{group:e}),l==="lag"&&s(by,{group:e}),l==="members"&&s(vy,{group\
-:e})]})}function yy({group:e}){let t=vt();return s(te,{id:"topics",title:"To\
+"lag"&&s(yy,{group:e}),l==="lag"&&s(by,{group:e}),l==="members"&&s(wy,{group\
+:e})]})}function yy({group:e}){let t=wt();return s(te,{id:"topics",title:"To\
 pics",children:s(We,{title:"Topics",columns:[{title:"Topic",cell:({topic:o})\
 =>s("a",{href:H(["topics",o]),children:S(o)})},{title:"Lag",kind:"number",ce\
 ll:({lag:o})=>k(o)},{title:"Actions",kind:"actions",cell:({topic:o})=>s(_y,{\
@@ -2021,22 +2033,22 @@ e",cell:({topic:o,partition:r,log:i,offset:a})=>s(M,{children:[s("a",{href:H\
 (["logs",i],{from:a??""}),children:["Partition ",r]}),s("span",{class:"sub",\
 children:S(o)})]}),rank:({topic:o,partition:r})=>\`\${o} \${r}\`},{title:"Of\
 fset",kind:"number",cell:({offset:o})=>ge(o,k)},{title:"End offset",kind:"nu\
-mber",cell:({endOffset:o})=>k(o)},{title:"Lag",kind:"number",cell:o=>s(rr,{.\
+mber",cell:({endOffset:o})=>k(o)},{title:"Lag",kind:"number",cell:o=>s(tr,{.\
 ..o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"long",cell:({member:o})=>\
 S(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:"Last moved",kind:"tig\
-ht",cell:({movedAt:o})=>o===null?"\\u2013":s(wt,{at:o})}],rows:e.partitions,\
+ht",cell:({movedAt:o})=>o===null?"\\u2013":s(vt,{at:o})}],rows:e.partitions,\
 idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \${r??""}\`,order:"Name\
-",empty:"The group has no partitions."})}function vy({group:e}){let t=new Ma\
+",empty:"The group has no partitions."})}function wy({group:e}){let t=new Ma\
 p;for(let{member:i,lag:a}of e.partitions)t.set(i,(t.get(i)??0)+(a??0));let n\
 =({id:i})=>t.get(i)??0;return s(_t,{title:"Members",columns:[{title:"Name",c\
 ell:({clientId:i,instanceId:a,id:l})=>s(M,{children:[S(a??i,200)," ",s("span\
 ",{class:"sub",children:S(l,300)})]}),rank:({clientId:i,instanceId:a})=>a??i\
 },{title:"Host",kind:"tight",cell:({host:i})=>s("code",{children:S(i,100)})}\
 ,{title:"Lag",kind:"number",cell:i=>k(n(i)),rank:n},{title:"Partitions",kind\
-:"long",cell:i=>s(wy,{...i})}],rows:e.members,idOf:({id:i})=>i,textOf:({id:i\
+:"long",cell:i=>s(vy,{...i})}],rows:e.members,idOf:({id:i})=>i,textOf:({id:i\
 ,clientId:a,instanceId:l,host:u})=>[i,a,l,u].join(" "),order:"Name",empty:e.\
 memberCount>0?"The members are hidden, because you don't have permission to \
-read all their topics.":"The group has no members."})}function wy({assigned:\
+read all their topics.":"The group has no members."})}function vy({assigned:\
 e}){return s(M,{children:[e.map(({topic:t,partitions:n})=>s("div",{children:\
 [S(t,249),": ",n.join(", ")]})),e.length===0&&"none"]})}function _y(e){let{g\
 roup:t,topic:n,refusal:o}=e,r=async l=>{let u=fe(l,"to"),f=u==="time"?Math.m\
@@ -2044,7 +2056,7 @@ ax(0,new Date(fe(l,"time")).getTime()):u,d=JSON.stringify({topic:n,to:f}),p=\
 await Ye(el(t.name,"reset"),{method:"POST",body:d}),{partitions:y}=Te(await \
 p.text()),b=k(ae(y,x=>x.lag));return\`Reset \${he(y.length,"partition")} of \
 \${n}. The lag is \${b} now.\`},i="The group has members. Stop them first.",\
-a=\`Reset the group \${S(t.name)}?\`;return s(we,{form:{title:a,body:s(xy,{t\
+a=\`Reset the group \${S(t.name)}?\`;return s(ve,{form:{title:a,body:s(xy,{t\
 opic:n}),verb:"Reset",submit:r},refusal:o??(t.memberCount>0?i:void 0),label:\
 \`Reset in \${S(n)}\`,children:"Reset"})}function xy({topic:e}){let[t,n]=re(\
 !1);return s(M,{children:[s("p",{children:["This moves the group in all part\
@@ -2055,20 +2067,20 @@ itions of the topic ",S(e),". If you move it back, it gets records again. If\
 ue:"latest",children:"the end"}),s("option",{value:"time",children:"the firs\
 t record at or after a time"})]})]}),t&&s("label",{children:["Time (",zt,")"\
 ,s("input",{name:"time",type:"datetime-local",step:1,max:"9999-12-31T23:59",\
-required:!0})]})]})}var Ef=\`
+required:!0})]})]})}var Vf=\`
 --
-\`;function Co(e){let t=e?.lastIndexOf(Ef)??-1;return e===null||t<0?{error:e\
-}:{error:e.slice(0,t),errorDetails:e.slice(t+Ef.length)}}function ns({error:\
+\`;function Co(e){let t=e?.lastIndexOf(Vf)??-1;return e===null||t<0?{error:e\
+}:{error:e.slice(0,t),errorDetails:e.slice(t+Vf.length)}}function ns({error:\
 e,errorDetails:t=""}){let[n=""]=(e??"").trim().split(/\\r?\\n/,1),o=t.split(\
 \`
 \`),[r="",i=""]=/\\[(.+)\\]$/.exec(o[0]??"")??[],a=o.findLast(u=>u.startsWit\
 h("caused by ")),l=n.includes(i)?n:\`\${n} \${r}\`;return a===void 0||a.ends\
-With(n)?l:\`\${l}, \${a}\`}function Vf(e,t){let n=Co(e),o=n.errorDetails?.sp\
+With(n)?l:\`\${l}, \${a}\`}function Ff(e,t){let n=Co(e),o=n.errorDetails?.sp\
 lit(\`
 \`).filter(r=>r.startsWith("caused by "));return[n.error??"",ns(n),...o??[]]\
-.some(r=>r.includes(t))}var Ff=10,ky={done:"good",retry:"warn",dead:"bad",fa\
-iled:"bad"};function If(e){let{log:t,offset:n}=e,o=["logs",t.name,"queues"],\
-r=A(o,{logId:t.id,limit:Ff}),i=J(\`\${r} \${n}\`,async l=>{let{queues:u,next\
+.some(r=>r.includes(t))}var If=10,ky={done:"good",retry:"warn",dead:"bad",fa\
+iled:"bad"};function qf(e){let{log:t,offset:n}=e,o=["logs",t.name,"queues"],\
+r=A(o,{logId:t.id,limit:If}),i=J(\`\${r} \${n}\`,async l=>{let{queues:u,next\
 :f}=await l.json(r),d=u.map(async({name:p,id:y})=>{let b=await l.json(A([...\
 o,p,"jobs",\`\${n}\`],{id:y}));return{name:p,job:b}});return{jobs:await Prom\
 ise.all(d),hasMore:f!==null}}),a=(i.value?.jobs??[]).map(({name:l,job:u})=>[\
@@ -2076,27 +2088,27 @@ S(l),s(Sy,{job:u,link:H([...o,l,"jobs",\`\${n}\`])})]);return s(M,{children:\
 [s(B,{of:i,what:"its jobs"}),a.length>0&&s("div",{class:"card-body",id:"reco\
 rd-jobs",children:[s("h3",{children:"Jobs, by queue"}),s(Ce,{as:"list",facts\
 :a}),i.value?.hasMore&&s("p",{class:"note",children:["These are the first ",\
-Ff," queues."]})]})]})}function mi({word:e}){return s(Le,{tone:ky[e]??"plain\
+If," queues."]})]})]})}function mi({word:e}){return s(Le,{tone:ky[e]??"plain\
 ",children:S(e,20)})}function Sy({job:e,link:t}){let{state:n,outcome:o="unkn\
 own",attempt:r,atMs:i=0,worker:a,error:l}=e,u=o==="unknown"?n:o,f=[u==="fini\
 shed"&&"outcome unknown",r>0&&he(r,"attempt"),n==="delayed"&&\`until \${Tt(i\
 )}\`,a!==void 0&&\`at \${S(a)}\`];return s(M,{children:[s("a",{href:t,childr\
 en:s(mi,{word:u})})," ",s("span",{class:"note",children:f.filter(Boolean).jo\
 in(", ")}),l!==null&&s("div",{children:s("code",{class:"error",children:S(ns\
-(Co(l)))})})]})}var Mo={row:300,card:2e4},pi=4096,qf=200;function Rn(e){let{\
+(Co(l)))})})]})}var Mo={row:300,card:2e4},pi=4096,Hf=200;function Rn(e){let{\
 record:t,max:n=80}=e,{key:o,keyBytes:r}=t;return r!==void 0?s(dl,{base64:r,m\
 ax:n/4}):o===void 0||o===""?s("span",{class:"note",children:o===""?"empty":"\
 \\u2013"}):s("code",{children:cl(o,n)})}function cl(e,t){return S(e,t)+(e.le\
 ngth>t?"\\u2026":"")}function dl({base64:e,max:t}){return s(M,{children:[s(L\
-e,{children:"bytes"})," ",s("code",{children:Nu(e,t)})]})}function Mn({recor\
+e,{children:"bytes"})," ",s("code",{children:ju(e,t)})]})}function Mn({recor\
 d:e}){let{message:t,form:n}=e;if(e.isRemoved)return s(Le,{tone:"warn",childr\
-en:"removed"});if(jr(e))return s(Le,{tone:"warn",children:"key erased"});if(\
+en:"removed"});if($r(e))return s(Le,{tone:"warn",children:"key erased"});if(\
 n==="null")return s(Le,{children:"no value"});if(n==="bytes")return s(dl,{ba\
 se64:t,max:16});if(t==="")return s("span",{class:"note",children:"empty"});l\
 et o=t.length-Mo.row;return s(M,{children:[s("code",{class:"preview",childre\
 n:S(t,Mo.row)}),o>0&&s("span",{class:"note",children:he(o,"more character")}\
-)]})}function wr(e){let{log:t,offset:n}=e,o=Vr(t,{offset:n}),r=J(o,async d=>\
-Uo(await d.text(o)),{everyMs:1/0}),i=J(o,Hu(t,n),{everyMs:1/0,isPaused:!nn(t\
+)]})}function vr(e){let{log:t,offset:n}=e,o=Fr(t,{offset:n}),r=J(o,async d=>\
+Uo(await d.text(o)),{everyMs:1/0}),i=J(o,Uu(t,n),{everyMs:1/0,isPaused:!on(t\
 )}),[a,l]=i.value??[n-1,n+1],u=ze(null);Ze(()=>{let d=document.activeElement\
 ;return()=>{d instanceof HTMLElement&&d.focus({preventScroll:!0})}},[]),Ze((\
 )=>{u.current?.contains(document.activeElement)||u.current?.focus()},[n]);le\
@@ -2106,28 +2118,28 @@ beside",ref:u,tabIndex:-1,children:s(te,{id:"record",title:\`Record \${k(n)}\
 startOffset&&W({record:a}),children:"Previous"}),s(ye,{to:l<t.endOffset&&W({\
 record:l}),children:"Next"}),s(ye,{to:t.endOffset>0&&W({record:t.endOffset-1\
 }),children:"Newest"})]}),s(B,{of:r,what:"this record"}),r.value&&s(os,{reco\
-rd:r.value,path:o}),r.value&&s(If,{log:t,offset:n})]})})}function os({record\
+rd:r.value,path:o}),r.value&&s(qf,{log:t,offset:n})]})})}function os({record\
 :e,path:t}){if(e.isRemoved)return s("div",{class:"card-body",children:s("p",\
 {children:[s(Mn,{record:e})," Compaction or an erasure has removed this reco\
 rd. No other record ever gets its offset."]})});let{timestamp:n,producedAtMs\
 :o,form:r,message:i,headers:a={}}=e,l=Object.entries(a).map(([p,y])=>({name:\
-p,value:y})),u=e.headerList??l,f=[["Time",s(wt,{at:n})]];o!==void 0&&f.push(\
+p,value:y})),u=e.headerList??l,f=[["Time",s(vt,{at:n})]];o!==void 0&&f.push(\
 ["Producer's time",Tt(o)]),f.push(["Key",s(Rn,{record:e,max:Mo.card})]);let \
 d=r==="bytes"?Xe(atob(i).length):he(i.length,"character");return f.push(["Va\
 lue",r==="null"?s(Mn,{record:e}):\`\${r}, \${d}\`]),s("div",{class:"card-bod\
-y",children:[s(Ce,{as:"list",facts:f}),jr(e)&&s("p",{class:"note",children:"\
+y",children:[s(Ce,{as:"list",facts:f}),$r(e)&&s("p",{class:"note",children:"\
 This is the tombstone of an erasure, which removes the key's earlier records\
 . Later, it is removed too."}),u.length>0&&s("h3",{children:"Headers"}),u.le\
-ngth>0&&s(Ce,{as:"list",facts:u.slice(0,qf).map(Py)}),r!=="null"&&s(Cy,{reco\
-rd:e,path:t}),s("p",{class:"note",children:[i.length>Mo.card||u.length>qf?"T\
-his is only a part. ":"",s("a",{href:t,onClick:Os,children:"Show all as JSON\
+ngth>0&&s(Ce,{as:"list",facts:u.slice(0,Hf).map(Py)}),r!=="null"&&s(Cy,{reco\
+rd:e,path:t}),s("p",{class:"note",children:[i.length>Mo.card||u.length>Hf?"T\
+his is only a part. ":"",s("a",{href:t,onClick:Ns,children:"Show all as JSON\
 "})]})]})}function Py({name:e,value:t,encoding:n}){let o=cl(e,1e3);return t=\
 ==null?[o,s(Le,{children:"no value"})]:n==="base64"?[o,s(dl,{base64:t,max:pi\
 })]:[o,s("code",{children:cl(t,Mo.card)})]}function Cy({record:e,path:t}){le\
-t{message:n,form:o}=e,r=Jt(()=>o==="bytes"?void 0:Cu(n,Mo.card),[e]),i=[...r\
+t{message:n,form:o}=e,r=Jt(()=>o==="bytes"?void 0:Lu(n,Mo.card),[e]),i=[...r\
 ?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],a=i.find(f=>f===Z.value.que\
 ry.as)??i[0],l={Accept:"application/octet-stream"},u=J(t,async f=>{let d=awa\
-it f.blob(t,{headers:l}),p=Mu(new Uint8Array(await d.slice(0,pi).arrayBuffer\
+it f.blob(t,{headers:l}),p=Ou(new Uint8Array(await d.slice(0,pi).arrayBuffer\
 ()));return d.size>pi?\`\${p}
 \${he(d.size-pi,"more byte")}\`:p},{everyMs:1/0,isPaused:a!=="Bytes"});retur\
 n s(M,{children:[s("nav",{class:"switch","aria-label":"Show the value as",ch\
@@ -2135,13 +2147,13 @@ ildren:i.map(f=>s("a",{href:W({as:f}),"aria-current":f===a?"true":void 0,chi\
 ldren:f}))}),s(B,{of:u,what:"the bytes"}),s("pre",{tabIndex:0,role:"group","\
 aria-label":"Value",class:a==="Bytes"?"dump":"",children:[a==="JSON"&&r?.map\
 (({kind:f,text:d})=>s("span",{class:f,children:S(d)})),a==="Text"&&S(n,Mo.ca\
-rd),a==="Bytes"&&u.value]})]})}var My=1440*60*1e3;var Ok={attempts:ir.attemp\
+rd),a==="Bytes"&&u.value]})]})}var My=1440*60*1e3;var Ek={attempts:ir.attemp\
 ts.range,backoffMs:ir.backoffMs.range,leaseMs:ir.leaseMs.range,delayMs:{mini\
 mum:0,maximum:366*My},max:{minimum:0,maximum:1e3},concurrency:{minimum:0,max\
 imum:1e3},waitMs:{minimum:0,maximum:6e4},waitedMs:{minimum:0,maximum:2**32-1\
-},limit:{minimum:1,maximum:1e3},items:{minimum:0,maximum:1e4}};var Hf={delay\
-Ms:"proglog-delay-ms",runAt:"proglog-run-at"};var Ry=[...Object.values(Hf),o\
-c,"traceparent","tracestate"];function Jf(e){let{message:t,form:n,key:o,isRe\
+},limit:{minimum:1,maximum:1e3},items:{minimum:0,maximum:1e4}};var Jf={delay\
+Ms:"proglog-delay-ms",runAt:"proglog-run-at"};var Ry=[...Object.values(Jf),r\
+c,"traceparent","tracestate"];function Qf(e){let{message:t,form:n,key:o,isRe\
 moved:r,keyBytes:i,headerList:a}=e,l=Object.entries(e.headers??{}).filter(([\
 d])=>!Ry.includes(d));if(!((r??i??a)===void 0&&(n==="JSON"||n==="text"&&!t.i\
 ncludes("\\r"))&&(o===void 0||/^.+$/.test(o))&&l.every(([d,p])=>/^[^\\s:]+$/\
@@ -2150,18 +2162,18 @@ ncludes("\\r"))&&(o===void 0||/^.+$/.test(o))&&l.every(([d,p])=>/^[^\\s:]+$/\
 ot_applied:"Nothing was appended.",unknown:"It may have been appended. It's \
 safe to press Append again: nothing is appended twice.",applied:"It was appe\
 nded."},Ty="The log was deleted and created again. To append to it, open thi\
-s form again.";function Qf(e){let[t]=re(e.log),n=e.refusal??(t.id===e.log.id\
+s form again.";function zf(e){let[t]=re(e.log),n=e.refusal??(t.id===e.log.id\
 ?void 0:Ty),o=ze(null),r=ze(void 0),[i,a]=re(void 0),l=f=>o.current?.querySe\
 lector(\`[name=\${f}]\`)?.focus();Pn(()=>l("message"),[]);let u=async()=>{if\
 (o.current===null||n!==void 0||i==="busy")return;let f=ml(o.current);if(type\
 of f!="string"){l(f.field),a(s("p",{class:"fault",children:S(f.fault)}));ret\
 urn}a("busy"),r.current=pl(f,r.current);let{said:d,isAppended:p}=await Oy(t,\
-r.current);p&&(r.current=void 0),a(d),vo()};return s(te,{id:"append",title:"\
+r.current);p&&(r.current=void 0),a(d),bo()};return s(te,{id:"append",title:"\
 Append a record",tools:s(ye,{to:W({append:""}),children:"Close"}),children:s\
 ("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:f=>Ly(f,u),onS\
 ubmit:f=>{f.preventDefault(),u()},children:[s(fl,{}),s("div",{class:"row",ch\
 ildren:[s("button",{type:"submit",class:"primary","aria-disabled":n!==void 0\
-||i==="busy",title:n,onClick:f=>la(f)&&f.preventDefault(),children:"Append"}\
+||i==="busy",title:n,onClick:f=>sa(f)&&f.preventDefault(),children:"Append"}\
 ),s("span",{class:"note",children:n??"or press Ctrl+Enter"})]}),s("div",{rol\
 e:"status",children:i==="busy"?"Appending\\u2026":i})]})})}function Ly(e,t){\
 if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e.ta\
@@ -2183,7 +2195,7 @@ der as name: value."};if(o.has(a.trim()))return{field:"headers",fault:"Name \
 each header only once."};o.set(a.trim(),l)}let r=JSON.stringify({json:n,key:\
 fe(e,"key")||void 0,headers:o.size>0?Object.fromEntries(o):void 0});return\`\
 {"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}function pl(e,t){retur\
-n t?.body===e?t:{body:e,key:\`dashboard-\${Ms.uuid()}\`}}async function gl({\
+n t?.body===e?t:{body:e,key:\`dashboard-\${Cs.uuid()}\`}}async function gl({\
 name:e,id:t},{body:n,key:o}){let r=t===0?"dashboard/append":A(["logs",e,"dat\
 a"],{id:t}),i=await it(r,{method:"POST",headers:{"Idempotency-Key":o},body:n\
 });return Te(await i.text())}async function Oy(e,t){let n=Ue.now();try{let{o\
@@ -2193,7 +2205,7 @@ appended":"Appended"," at offset"," ",s("a",{href:W({tab:"",record:o}),child\
 ren:k(o)}),r?"":i,"."]}),isAppended:!0}}catch(o){let{message:r,outcome:i}=ht\
 (o);t.isInDoubt||=i==="unknown";let a=t.isInDoubt&&i!=="applied"?"unknown":i\
 ;return{said:s("p",{class:"notice bad",children:\`\${S(r)} \${Ny[a??""]??""}\
-\`}),isAppended:!1}}}async function zf(e,{size:t,endOffset:n}){let[o,r]=[0,n\
+\`}),isAppended:!1}}}async function Wf(e,{size:t,endOffset:n}){let[o,r]=[0,n\
 ];for(;o<r;){let i=Math.floor((o+r)/2),a=[];for(let l=i;l!==null&&a.length<=\
 t;){let u=await e({from:l,limit:t+1});a.push(...u.jobs.map(({offset:f})=>f))\
 ,l=u.next}if(a.length===t)return i;a.length<t?r=i:o=(a[0]??i)+1}return o}var\
@@ -2204,52 +2216,52 @@ Active jobs"},delayed:{...hl,title:"Delayed jobs"},retries:{...hl,title:"Ret\
 ries",part:{hasFailed:"true",others:"Jobs that are planned for later stay as\
  they are."}},planned:{...hl,title:"Planned jobs",part:{hasFailed:"false",ot\
 hers:"Retries stay as they are."}}},Dy={title:"Worker",cell:({worker:e="\\u2\
-013"})=>S(e)};function Wf(e){let[t,n]=re(!1);return t?s(rs,{...e,list:"delay\
+013"})=>S(e)};function Bf(e){let[t,n]=re(!1);return t?s(rs,{...e,list:"delay\
 ed"},"all"):s(M,{children:[s(rs,{...e,list:"retries",onOlder:()=>n(!0)}),s(r\
 s,{...e,list:"planned"})]})}function yi(e){let{key:t="",error:n=""}=Z.value.\
-query;return{key:t,error:e==="dead"?n:""}}function Bf({title:e,state:t}){let\
+query;return{key:t,error:e==="dead"?n:""}}function Gf({title:e,state:t}){let\
 {key:n,error:o}=yi(t),r=n&&\` with the key \${S(n,80)}\`;return e.toLowerCas\
 e()+r+(o&&\` whose error contains "\${S(o)}"\`)}function no({log:e,name:t},n\
 ){return["logs",e,"queues",t,"jobs",\`\${n}\`]}function rs(e){let{queue:t,li\
 st:n}=e,{state:o,title:r,part:i}=hi[n],[a,l]=n==="retries"?[n,"retriesFrom"]\
 :["jobs","from"],{[l]:u}=Z.value.query,{key:f,error:d}=yi(o),p={id:t.id,from\
 :u,key:f,error:d,hasFailed:i?.hasFailed,limit:gi},y=A(["logs",t.log,"queues"\
-,t.name,o],p),b=J(y,async L=>$n(await L.text(y)));Ze(()=>{b.problem?.code===\
+,t.name,o],p),b=J(y,async L=>jn(await L.text(y)));Ze(()=>{b.problem?.code===\
 "unsafe-change"&&e.onOlder?.()});let x=b.value?.next??void 0,C=(i||f||d?u!==\
 void 0||b.value?.records[0]:t[o]>0)&&s(M,{children:[o==="dead"&&t.dead>gi&&s\
 (jy,{queue:t}),s(bi,{...e})]});return s(te,{id:a,title:r,tools:C,children:[s\
 (B,{of:b,what:"the jobs"}),s(We,{title:r,columns:Ay(e),rows:b.value?.records\
 ,hasFailed:b.problem!==void 0,idOf:({offset:L})=>L,empty:\`There are no \${u\
-===void 0?"":"more "}\${Bf(hi[n])}.\`}),(u!==void 0||x!==void 0)&&s("div",{c\
+===void 0?"":"more "}\${Gf(hi[n])}.\`}),(u!==void 0||x!==void 0)&&s("div",{c\
 lass:"card-foot",children:[s(ye,{to:u!==void 0&&W({[l]:""}),children:"First"\
 }),s(ye,{to:x!==void 0&&W({[l]:x}),children:"Next"})]})]})}function jy({queu\
 e:{log:e,name:t,id:n}}){let o=async r=>{let{endOffset:i}=await r.json(A(["lo\
-gs",e])),l=await zf(async u=>r.json(A(["logs",e,"queues",t,"dead"],{id:n,...\
+gs",e])),l=await Wf(async u=>r.json(A(["logs",e,"queues",t,"dead"],{id:n,...\
 yi("dead"),...u})),{size:gi,endOffset:i});return W({from:l===0?"":l})};retur\
-n s("button",{type:"button",onClick:()=>{As(o)},children:"Newest"})}function\
- Gf({queue:e}){let{from:t}=Z.value.query,n={id:e.id,before:t,limit:gi},o=A([\
-"logs",e.log,"queues",e.name,"finished"],n),r=J(o,async a=>$n(await a.text(o\
+n s("button",{type:"button",onClick:()=>{Os(o)},children:"Newest"})}function\
+ Kf({queue:e}){let{from:t}=Z.value.query,n={id:e.id,before:t,limit:gi},o=A([\
+"logs",e.log,"queues",e.name,"finished"],n),r=J(o,async a=>jn(await a.text(o\
 ))),i=r.value?.next??void 0;return s(te,{id:"jobs",title:"Finished jobs",chi\
-ldren:[s(B,{of:r,what:"the jobs"}),s(We,{title:"Finished jobs",columns:[...K\
+ldren:[s(B,{of:r,what:"the jobs"}),s(We,{title:"Finished jobs",columns:[...U\
 f(e),{title:"Value",kind:"wide",cell:a=>s(Mn,{record:a})},{title:"Outcome",k\
 ind:"tight",cell:({outcome:a="\\u2013"})=>a},{title:"Added",kind:"tight",cel\
-l:({timestamp:a})=>s(wt,{at:a})}],rows:r.value?.records,hasFailed:r.problem!\
+l:({timestamp:a})=>s(vt,{at:a})}],rows:r.value?.records,hasFailed:r.problem!\
 ==void 0,idOf:({offset:a})=>a,empty:"There are no finished jobs here."}),(t!\
 ==void 0||i!==void 0)&&s("div",{class:"card-foot",children:[s(ye,{to:t!==voi\
 d 0&&W({from:""}),children:"Newest"}),s(ye,{to:i!==void 0&&W({from:i}),child\
 ren:"Older"})]})]})}function $y({progress:e}){return\`Progress: \${JSON.stri\
-ngify(e)}\`}function Kf(e){return[{title:"Offset",kind:"tight",cell:({offset\
+ngify(e)}\`}function Uf(e){return[{title:"Offset",kind:"tight",cell:({offset\
 :t})=>s("a",{href:H(no(e,t)),children:k(t)})},{title:"Key",cell:t=>s(Rn,{rec\
 ord:t})}]}function Ay(e){let{queue:t,list:n}=e,o=n==="dead"?"Died":"Due";ret\
-urn[...Kf(t),{title:n==="planned"?"Value":"Value and last error",kind:"wide"\
+urn[...Uf(t),{title:n==="planned"?"Value":"Value and last error",kind:"wide"\
 ,cell:r=>s(M,{children:[s(Mn,{record:r}),r.priority!==void 0&&s("div",{child\
 ren:["Priority: ",r.priority]}),r.progress!==void 0&&s(Mn,{record:{...r,form\
-:"text",message:$y(r)}}),r.error!=null&&s(vi,{text:r.error})]})},...n==="act\
+:"text",message:$y(r)}}),r.error!=null&&s(wi,{text:r.error})]})},...n==="act\
 ive"?[Dy]:[],{title:"Attempts",kind:"number",cell:({attempt:r=0})=>k(r)},{ti\
-tle:o,kind:"tight",cell:({diedAt:r,dueAt:i=""})=>s(wt,{at:r??i})},{title:"Ac\
+tle:o,kind:"tight",cell:({diedAt:r,dueAt:i=""})=>s(vt,{at:r??i})},{title:"Ac\
 tions",kind:"actions",cell:({offset:r})=>s(bi,{...e,offset:r})}]}function bi\
 (e){let{queue:t,refusal:n,offset:o}=e,{state:r,part:i,run:[a,l]=[]}=hi[e.lis\
-t],u=o===void 0,f=u?\`all \${Bf(hi[e.list])}\`:\`job \${o}\`,{key:d,error:p}\
+t],u=o===void 0,f=u?\`all \${Gf(hi[e.list])}\`:\`job \${o}\`,{key:d,error:p}\
 =yi(r),y={id:t.id,key:d,error:p,offsets:o,hasFailed:i?.hasFailed},b=["logs",\
 t.log,"queues",t.name,r],x=async(ie,U)=>{let le=await Ye(A(U,y),{method:ie})\
 ;return he(Te(await le.text()).count,"job")},R=\`The queue has \${he(t[r],\`\
@@ -2258,29 +2270,29 @@ hers??(C?\`\${C} stay as they are.\`:R),_=p?"all matches":"all",j=u?\`\${L} \
 \`:"",N=s("p",{children:[j,"Workers get them as soon as they are free."]}),F\
 =s("p",{children:[j,r==="active"&&"The worker is told to stop, but may have \
 done the work. ","A dropped job never runs again. Its record stays in the lo\
-g."]});return s(M,{children:[a&&l&&s(we,{change:async()=>\`\${await x("POST"\
+g."]});return s(M,{children:[a&&l&&s(ve,{change:async()=>\`\${await x("POST"\
 ,[...b,l])} will run now.\`,refusal:n,label:\`\${a} \${f}\`,...u&&{question:\
-{title:\`\${a} \${f}?\`,body:N,verb:a}},children:u?\`\${a} \${_}\`:a}),s(we,\
+{title:\`\${a} \${f}?\`,body:N,verb:a}},children:u?\`\${a} \${_}\`:a}),s(ve,\
 {change:async()=>\`Dropped \${await x("DELETE",b)}.\`,refusal:n,label:\`Drop\
  \${f}\`,question:{title:\`Drop \${f}?\`,body:F,verb:"Drop"},isDangerous:!0,\
-children:u?\`Drop \${_}\`:"Drop"})]})}function vi({text:e}){let t=ns(Co(e));\
+children:u?\`Drop \${_}\`:"Drop"})]})}function wi({text:e}){let t=ns(Co(e));\
 return s(M,{children:[s("code",{class:"error",children:S(t)}),t!==e&&s("deta\
 ils",{children:[s("summary",{children:"Show the whole error"}),s("code",{cla\
 ss:"error",children:S(e)})]})]})}var Ey="The form can't hold this job exactl\
-y, for example because it isn't text.";function wi(e){let{queue:t,log:n,orig\
-inal:o}=e,r=ze(void 0),i=o?Jf(o):{form:"JSON"},a=async f=>{let d=ml(f);if(ty\
+y, for example because it isn't text.";function vi(e){let{queue:t,log:n,orig\
+inal:o}=e,r=ze(void 0),i=o?Qf(o):{form:"JSON"},a=async f=>{let d=ml(f);if(ty\
 peof d!="string")throw Zn(d.fault);let{offset:p}=await gl(n,r.current=pl(d,r\
 .current));return Ke(H(no(t,p))),\`Added job \${k(p)}.\`},l=i&&s(M,{children\
 :[s(fl,{draft:i}),s("p",{class:"note",children:["Every queue of the log ",S(\
 n.name)," gets the job."," ",o&&"The original stays as it is."]})]}),u=o?\`A\
-dd a copy of job \${k(o.offset)}\`:"Add a job";return s(we,{form:{title:u,bo\
+dd a copy of job \${k(o.offset)}\`:"Add a job";return s(ve,{form:{title:u,bo\
 dy:l,verb:"Add",submit:a},refusal:e.refusal??(i?void 0:Ey),isPrimary:!o,chil\
-dren:o?"Copy and edit":u})}function Uf(e){let{queue:t,job:n,last:o}=e;return\
- o?.result?s(Yf,{...o.result,event:o,queueId:t.id}):o?.outcome!=="done"?n?s(\
+dren:o?"Copy and edit":u})}function Yf(e){let{queue:t,job:n,last:o}=e;return\
+ o?.result?s(Zf,{...o.result,event:o,queueId:t.id}):o?.outcome!=="done"?n?s(\
 Vy,{queueId:t.id,job:n}):null:s(te,{id:"job-result",title:"Result",children:\
-s("p",{class:"empty",children:"The job has stored no result."})})}function Y\
+s("p",{class:"empty",children:"The job has stored no result."})})}function Z\
 f({log:e,offset:t,event:n,queueId:o}){let r=A(["logs",e,"data"],{offset:t}),\
-i=J(r,async u=>Uo(await u.text(r)),{everyMs:3e4}),a=n&&i.value&&hf({...i.val\
+i=J(r,async u=>Uo(await u.text(r)),{everyMs:3e4}),a=n&&i.value&&yf({...i.val\
 ue,timestampMs:Date.parse(i.value.timestamp)},n,o),l=s("a",{href:H(["logs",e\
 ],{from:t,record:t}),children:["Record ",k(t)," of ",S(e)]});return s(te,{id\
 :"job-result",title:"Result",tools:l,children:[s(B,{of:i,what:"the result"})\
@@ -2290,7 +2302,7 @@ rd:i.value,path:r})]})}function Vy({queueId:e,job:t}){let{results:n=""}=Z.va\
 lue.query,{offset:o,key:r=\`\${e}/\${o}\`,timestamp:i}=t,a={queueId:e,job:o,\
 key:r,fromMs:Date.parse(i)},l=J(n,async(u,f)=>f?.next===null?f:u.json(A(["lo\
 gs",n,"job-result"],{...a,from:f?.next})),{everyMs:1e3,isPaused:n===""});ret\
-urn l.value?.offset!=null?s(Yf,{log:n,offset:l.value.offset,queueId:e}):s(te\
+urn l.value?.offset!=null?s(Zf,{log:n,offset:l.value.offset,queueId:e}):s(te\
 ,{id:"job-result",title:"Result",children:[s(B,{of:l,what:"the result"}),s("\
 form",{class:"card-body",onSubmit:u=>{u.preventDefault(),Ke(W({results:fe(u.\
 currentTarget,"results").trim()}))},children:[s("p",{class:"note",children:"\
@@ -2300,25 +2312,25 @@ xt",required:!0,spellcheck:!1,autocapitalize:"off","aria-label":"Log of the \
 results",placeholder:"Log of the results",defaultValue:n}),s("button",{type:\
 "submit",children:"Find"})]}),s("p",{role:"status",children:l.value&&(l.valu\
 e.next===null?"That log has no result of this job.":"Searching\\u2026")})]})\
-]})}var Fy=10;function Zf(e){let{log:t,name:n,offset:o}=e,r=["logs",t,"queue\
+]})}var Fy=10;function Xf(e){let{log:t,name:n,offset:o}=e,r=["logs",t,"queue\
 s",n],i=J(A(r),async d=>({queue:await d.json(A(r)),log:await d.json(A(["logs\
 ",t]))}),{everyMs:1e4}),a=[["Queues",H(["queues"])],[t,H(["logs",t],{tab:"qu\
 eues"})],[n,H(r)]],l={title:\`Job \${k(o)}\`,above:a},{value:u,problem:f}=i;\
 return u&&f?.code.startsWith("unknown-")!==!0?s(Iy,{...u,offset:o,heading:l}\
 ,u.queue.id):s(M,{children:[s(Je,{...l}),s(B,{of:{problem:f},what:"this job"\
-})]})}function Iy(e){let{queue:t,log:n,offset:o}=e,r=vt(n.name),i=A(no(t,o),\
+})]})}function Iy(e){let{queue:t,log:n,offset:o}=e,r=wt(n.name),i=A(no(t,o),\
 {id:t.id}),a=J(i,async _=>_.json(i)),l=A(["logs",n.name,"data"],{id:n.id,off\
 set:o}),u=J(l,async _=>Uo(await _.text(l)),{everyMs:3e4}),[f,d]=[a.value,u.v\
 alue],p=qy(t,o,f),{state:y,outcome:b="unknown"}=f??{},x=y&&s(mi,{word:b==="u\
 nknown"?y:b}),R=p.value?.events.at(-1),C=y==="finished"&&(b==="done"||b==="u\
 nknown"),L=s("a",{href:H(["logs",n.name],{from:o,record:o}),children:"Show i\
 n the log"});return s(M,{children:[s(Je,{...e.heading,beside:x,children:[d&&\
-!Gn(a)&&s(wi,{queue:t,log:n,original:d,refusal:r}),y&&y!=="finished"&&s(bi,{\
-queue:t,list:y,offset:o,refusal:r})]}),s(B,{of:a,what:"this job"}),s(or,{rea\
+!Gn(a)&&s(vi,{queue:t,log:n,original:d,refusal:r}),y&&y!=="finished"&&s(bi,{\
+queue:t,list:y,offset:o,refusal:r})]}),s(B,{of:a,what:"this job"}),s(Xo,{rea\
 son:r}),f&&y!=="finished"&&s(Hy,{...f}),t.events==null?s(ci,{queue:t,refusal\
 :r}):s(Jy,{history:p}),s("div",{class:"pair",children:[(f??d)&&s(te,{id:"val\
 ue",title:"Value",tools:L,children:[s(B,{of:u,what:"the value"}),d&&s(os,{re\
-cord:d,path:l})]}),!Gn(p)&&(C||R?.result)&&s(Uf,{queue:t,job:d,last:R})]})]}\
+cord:d,path:l})]}),!Gn(p)&&(C||R?.result)&&s(Yf,{queue:t,job:d,last:R})]})]}\
 )}function qy(e,t,n){let o=async(i,a)=>{let l=a?.next??void 0,u=a&&l!==void \
 0?[...a.events]:[];for(let f=Fy;;f-=1){let d=A([...no(e,t),"history"],{id:e.\
 id,from:l}),{next:p,...y}=await i.json(d);if(u.push(...y.events),p===null||f\
@@ -2328,7 +2340,7 @@ empt:t,atMs:n,worker:o,priority:r,progress:i,error:a}){let l=[[e==="dead"?"D\
 ied":"Due",ge(n,Tt)],[e==="active"?"Attempt":"Failed attempts",k(t)]];return\
  o!==void 0&&l.push(["Worker",S(o)]),r!==void 0&&l.push(["Priority",r]),i!==\
 void 0&&l.push(["Progress",s("code",{children:S(JSON.stringify(i))})]),a!==n\
-ull&&l.push(["Last error",s(vi,{text:a})]),s(te,{id:"state",title:"State",ch\
+ull&&l.push(["Last error",s(wi,{text:a})]),s(te,{id:"state",title:"State",ch\
 ildren:s("div",{class:"card-body",children:s(Ce,{as:"list",facts:l})})})}fun\
 ction Jy({history:e}){let t=e.value?.events.map((o,r,i)=>({...o,...li(o,i[r-\
 1]),at:r})),n=t&&Ir(t);return s(te,{id:"attempts",title:"Attempts",children:\
@@ -2337,7 +2349,7 @@ empt",kind:"tight",cell:({attempt:o,outcome:r})=>s(M,{children:[k(o)," ",s(m\
 i,{word:r})]})},{title:"Ended",kind:"tight",cell:({endedAtMs:o})=>Tt(o)},{ti\
 tle:"Waited",kind:"number",cell:({waitMs:o})=>ge(o,He)},{title:"Ran",kind:"n\
 umber",cell:({runMs:o})=>ge(o,He)},{title:"Worker",cell:({worker:o="\\u2013"\
-})=>S(o)},{title:"Error",kind:"wide",cell:({error:o})=>o&&s(vi,{text:o})}],r\
+})=>S(o)},{title:"Error",kind:"wide",cell:({error:o})=>o&&s(wi,{text:o})}],r\
 ows:n?.rows,hasFailed:e.problem!==void 0,idOf:({at:o})=>o,empty:"This job ha\
 s no events. If events are on, one is recorded when each attempt ends."}),e.\
 value?.next!=null&&s("p",{class:"notice plain",children:"Still looking for m\
@@ -2345,14 +2357,14 @@ ore events."}),n?.foot]})}function _r(e){let{name:t,partitions:n}=e.log,o=rt\
 (t);return n===void 0&&o===t?null:s("p",{class:"notice plain partition",chil\
 dren:[s("strong",{children:["Partition ",st(t)," ",n!==void 0&&\`of \${k(n)}\
 \`]})," ","of the topic ",s("a",{href:H(["topics",o]),children:S(o)}),". ",e\
-.children]})}function Xf(e){let{log:t,cursors:n}=e;return s(M,{children:[s(B\
+.children]})}function em(e){let{log:t,cursors:n}=e;return s(M,{children:[s(B\
 ,{of:n,what:"the cursors"}),s(_t,{title:"Cursors",columns:[{title:"Name",cel\
 l:r=>s(Qy,{...r}),rank:({name:r,group:i})=>i??r},{title:"Status",kind:"wide"\
-,cell:r=>s(on,{of:ni(r,t.rate)})},{title:"Offset",kind:"number",cell:({offse\
+,cell:r=>s(nn,{of:ni(r,t.rate)})},{title:"Offset",kind:"number",cell:({offse\
 t:r})=>s("a",{href:H(["logs",t.name],{from:r}),children:k(r)}),rank:({offset\
-:r})=>r},{title:"Lag",kind:"number",cell:r=>s(rr,{...r}),rank:({lag:r})=>r},\
+:r})=>r},{title:"Lag",kind:"number",cell:r=>s(tr,{...r}),rank:({lag:r})=>r},\
 {title:"Holder",cell:({holder:r})=>S(r??"\\u2013")},{title:"Last moved",kind\
-:"tight",cell:({movedAt:r})=>s(wt,{at:r})},{title:"Actions",kind:"actions",c\
+:"tight",cell:({movedAt:r})=>s(vt,{at:r})},{title:"Actions",kind:"actions",c\
 ell:r=>s(zy,{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idO\
 f:({id:r})=>r,textOf:({name:r,group:i,holder:a})=>\`\${i??r} \${a??""}\`,ord\
 er:"Lag",empty:"This log has no cursors. A cursor appears when a consumer fi\
@@ -2363,7 +2375,7 @@ t,cursor:n}){let o=S(n.group??n.name),r=async l=>{let u=Number(fe(l,"offset"\
 )),f=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return await Ye(\
 A(["logs",e.name,"cursors",n.name]),{method:"PUT",body:f}),\`The cursor \${o\
 } is at offset \${k(u)} now.\`},i=n.holder===null?void 0:"A consumer holds t\
-his cursor. Stop it first.",a=s(Wy,{log:e,cursor:n});return s(we,{refusal:t?\
+his cursor. Stop it first.",a=s(Wy,{log:e,cursor:n});return s(ve,{refusal:t?\
 ?i,label:\`Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`,body:a,verb\
 :"Reset",submit:r},children:"Reset"})}function Wy(e){let{startOffset:t}=e.lo\
 g,{offset:n,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.endOffset,n+r+o),[a\
@@ -2378,16 +2390,16 @@ dren:[s("button",{type:"button",onClick:()=>l(String(t)),children:["Start: "\
 ,k(t)]}),s("button",{type:"button",onClick:()=>l(String(i)),children:["End: \
 ",k(i)]})]})]})}var yl=[{title:"Offset",kind:"tight",cell:({offset:e})=>s("a\
 ",{href:W({record:e}),"aria-label":\`Read offset \${e}\`,children:k(e)})},{t\
-itle:"Time",kind:"tight",cell:({timestamp:e})=>s(wt,{at:e})},{title:"Key",ce\
+itle:"Time",kind:"tight",cell:({timestamp:e})=>s(vt,{at:e})},{title:"Key",ce\
 ll:e=>s(Rn,{record:e})},{title:"Value",kind:"wide",cell:e=>s(Mn,{record:e})}\
-];function em({log:e}){let{from:t="",key:n="",record:o=""}=Z.value.query,r=t\
+];function tm({log:e}){let{from:t="",key:n="",record:o=""}=Z.value.query,r=t\
 ==="",i=\`\${t} \${n}\`,[a,l]=re(void 0);Pn(()=>l(void 0),[i]);let u=a===i,f\
-=J(i,r?zu(e,n):Qu(e,t,n),r?{everyMs:500,everyMsMax:3e3,isPaused:u}:{everyMs:\
+=J(i,r?Xu(e,n):Zu(e,t,n),r?{everyMs:500,everyMsMax:3e3,isPaused:u}:{everyMs:\
 1/0}),{value:d,problem:p}=f,y=u?"Paused":d&&!p?"Live":"Connecting",b=Wt(o),x\
 =r&&s(M,{children:[s(Le,{tone:y==="Live"?"good":"plain",children:y}),s("butt\
 on",{type:"button",onClick:()=>l(u?void 0:i),children:u?"Resume":"Pause"})]}\
 ),R=r?d?.records.at(-1)?.offset:void 0;return s("div",{class:b===void 0?"spl\
-it":"split open",children:[b!==void 0&&s(wr,{log:e,offset:b}),s(te,{id:"reco\
+it":"split open",children:[b!==void 0&&s(vr,{log:e,offset:b}),s(te,{id:"reco\
 rds",title:r?"Newest records":"Records",tools:x,children:[s("div",{class:"to\
 olbar",children:[s(Uy,{}),s(Gy,{log:e,page:d})]}),s(B,{of:f,what:"the record\
 s"}),p?.code==="keys-not-kept"&&s("p",{class:"card-body",children:s("a",{hre\
@@ -2395,9 +2407,9 @@ f:H(["logs",e.name],{tab:"search",key:n}),children:"Search without an index"\
 })}),s(We,{title:r?"Records, newest first":"Records, oldest first",columns:y\
 l,rows:r?d?.records.toReversed():d?.records,idOf:({offset:C})=>C,chosenId:b,\
 empty:r?By(e,n):"There are no records on this page.",hasFailed:p!==void 0})]\
-}),s(sr,{text:R===void 0?"":\`Newest offset: \${R}.\`,everyMs:2e4})]})}funct\
+}),s(nr,{text:R===void 0?"":\`Newest offset: \${R}.\`,everyMs:2e4})]})}funct\
 ion By(e,t){let{startOffset:n,endOffset:o}=e;return t===""||n===o?"There are\
- no records yet.":\`None of \${Rs([e])}\${he(o-n,"record")} has this key.\`}\
+ no records yet.":\`None of \${As([e])}\${he(o-n,"record")} has this key.\`}\
 function Gy(e){let{from:t="",key:n=""}=Z.value.query,{log:o,page:r}=e,i=r?.r\
 ecords[0]?.offset??Math.min(r?.next??0,o.endOffset),a=\`before:\${i}\`,l=r?.\
 next??1/0,u=t!=="earliest"&&i>Math.max(o.startOffset,r?.startOffset??0);retu\
@@ -2420,14 +2432,14 @@ p:1},e):s("input",{...i,type:"text",placeholder:e==="Key"?"order-7":"0"},e),\
 e==="Time"&&s("span",{class:"note",children:zt}),s("button",{type:"submit",c\
 hildren:"Go"}),n&&s("p",{class:"fault",role:"alert",children:e==="Time"?"Ent\
 er a day and a time.":"An offset must be a whole number, 0 or more."})]})}va\
-r Yy=50,tm=yl.filter(({title:e})=>e!=="Key"),Zy=[{title:"Key",cell:e=>s("a",\
-{href:W({key:e.key,before:"",record:""}),children:s(Rn,{record:e})})},...tm]\
-;function nm({log:e}){let{key:t="",record:n=""}=Z.value.query,o=Wt(n);return\
- s("div",{class:o===void 0?"split":"split open",children:[o!==void 0&&s(wr,{\
+r Yy=50,nm=yl.filter(({title:e})=>e!=="Key"),Zy=[{title:"Key",cell:e=>s("a",\
+{href:W({key:e.key,before:"",record:""}),children:s(Rn,{record:e})})},...nm]\
+;function om({log:e}){let{key:t="",record:n=""}=Z.value.query,o=Wt(n);return\
+ s("div",{class:o===void 0?"split":"split open",children:[o!==void 0&&s(vr,{\
 log:e,offset:o}),t===""?s(Xy,{log:e,chosen:o}):s(eb,{log:e,chosen:o})]})}fun\
-ction om({name:e,id:t},n,o){let r=A(["logs",e,n],{logId:t,...o,limit:Yy});re\
-turn J(r,async i=>$n(await i.text(r)),{everyMs:3e3})}function Xy({log:e,chos\
-en:t}){let{prefix:n="",after:o=""}=Z.value.query,r=om(e,"keys",{keyPrefix:n,\
+ction rm({name:e,id:t},n,o){let r=A(["logs",e,n],{logId:t,...o,limit:Yy});re\
+turn J(r,async i=>jn(await i.text(r)),{everyMs:3e3})}function Xy({log:e,chos\
+en:t}){let{prefix:n="",after:o=""}=Z.value.query,r=rm(e,"keys",{keyPrefix:n,\
 after:o}),{records:i,next:a=null}=r.value??{},l=s("input",{type:"search",pla\
 ceholder:"Key prefix","aria-label":"Key prefix",spellcheck:!1,autocapitalize\
 :"off",autocomplete:"off",value:n,onInput:d=>Ke(W({prefix:d.currentTarget.va\
@@ -2440,7 +2452,7 @@ ye,{to:a!==null&&W({after:a}),children:"Next"})]}),s(B,{of:r,what:"the keys"\
 y:d=""})=>d,chosenId:i?.find(({offset:d})=>d===t)?.key,empty:a===null?f:"All\
  keys on this page are deleted. More may follow.",hasFailed:r.problem!==void\
  0})]})}function eb({log:e,chosen:t}){let{key:n="",before:o=""}=Z.value.quer\
-y,r=om(e,"history",{key:n,before:o}),{records:i,next:a=null}=r.value??{},l=s\
+y,r=rm(e,"history",{key:n,before:o}),{records:i,next:a=null}=r.value??{},l=s\
 (ye,{to:W({key:"",before:"",record:""}),children:"All keys"}),u=\`This key h\
 as no \${o===""?"":"older "}records.\`;return s(te,{id:"history",title:"Hist\
 ory",tools:l,children:[s("div",{class:"toolbar",children:[s("span",{children\
@@ -2448,17 +2460,17 @@ ory",tools:l,children:[s("div",{class:"toolbar",children:[s("span",{children\
 :"Pages of the history",children:[s(ye,{to:o!==""&&W({before:""}),children:"\
 Newest"}),s(ye,{to:a!==null&&W({before:a}),children:"Older"})]})]}),s(B,{of:\
 r,what:"the history"}),s(We,{title:"Records of the key, newest first",column\
-s:tm,rows:i,idOf:({offset:f})=>f,chosenId:t,empty:a===null?u:"All records on\
+s:nm,rows:i,idOf:({offset:f})=>f,chosenId:t,empty:a===null?u:"All records on\
  this page were removed. More may follow.",hasFailed:r.problem!==void 0})]})\
-}var rm={pending:["warn","Some member still has the records"],"values-remove\
+}var sm={pending:["warn","Some member still has the records"],"values-remove\
 d":["plain","Only the tombstone still has the key"],done:["good","No member \
 has the key or its records"]},tb=[{title:"Offset",kind:"tight",cell:({offset\
 :e})=>k(e),rank:e=>e.offset},{title:"Started",kind:"tight",cell:({startedAt:\
-e})=>s(wt,{at:e})},{title:"State",kind:"long",cell:({state:e})=>s(M,{childre\
-n:[s(Le,{tone:rm[e][0],children:e}),s("span",{class:"sub",children:rm[e][1]}\
+e})=>s(vt,{at:e})},{title:"State",kind:"long",cell:({state:e})=>s(M,{childre\
+n:[s(Le,{tone:sm[e][0],children:e}),s("span",{class:"sub",children:sm[e][1]}\
 )]})},{title:"Waits for",kind:"long",cell:({waitsFor:e,unseenBy:t})=>s(M,{ch\
 ildren:[S(e.join("; "),1e3)||"\\u2013",t&&s("span",{class:"sub",children:["N\
-ot yet seen by ",S(t.join(", "),1e3)]})]})}];function sm(e){let{log:t,refusa\
+ot yet seen by ",S(t.join(", "),1e3)]})]})}];function im(e){let{log:t,refusa\
 l:n}=e,o=J(t.name,async i=>nb(i,t),{isPaused:n!==void 0}),r=\`\${he(t.erasin\
 g??0,"erasure")} under way.\`;return s(M,{children:[s(ob,{...e}),s(B,{of:o,w\
 hat:"the erasures"}),s(_t,{title:"Erasures",columns:tb,rows:n===void 0?o.val\
@@ -2467,7 +2479,7 @@ ate:a})=>\`\${i} \${a}\`,order:"Offset",empty:n===void 0?"No key has been er\
 ased.":\`\${r} \${n}\`})]})}async function nb(e,{name:t,id:n}){let o=[];for(\
 let r=0;r!==null;){let i=A(["logs",t,"erasures"],{logId:n,from:r,isPassive:"\
 true"}),a=await e.json(i);o.push(...a.erasures),r=a.next}return o}function o\
-b({log:e,partitions:t,refusal:n}){let{name:o,id:r,keys:i=!1,tombstoneMs:a=Ko\
+b({log:e,partitions:t,refusal:n}){let{name:o,id:r,keys:i=!1,tombstoneMs:a=or\
 .tombstoneMs}=e,[l,u]=re(""),[f,d]=re(""),p=async()=>{let C=JSON.stringify({\
 key:l,logId:r,...f!==""&&{encoding:f}}),L=await Ye(A(["logs",o,"erasures"]),\
 {method:"POST",body:C});return u(""),\`Started the erasure \${k(Te(await L.t\
@@ -2484,21 +2496,21 @@ t","aria-label":"Key to erase",placeholder:"Key",spellcheck:!1,autocapitaliz\
 e:"off",autocomplete:"off",value:l,onInput:C=>u(C.currentTarget.value)}),s("\
 select",{"aria-label":"Form of the key",onChange:C=>d(C.currentTarget.value)\
 ,children:[s("option",{value:"",children:"text"}),s("option",{value:"base64"\
-,children:"bytes in base64"})]}),s(we,{change:p,refusal:n??R??(l===""?"Type \
+,children:"bytes in base64"})]}),s(ve,{change:p,refusal:n??R??(l===""?"Type \
 a key first.":void 0),question:{title:\`Erase a key in \${S(o)}?\`,body:x,ve\
 rb:"Erase",name:o},isDangerous:!0,children:"Erase the key"})]})]})})}functio\
-n _i({name:e}){let t=vr(e),n=vt(e,"admin"),o=t.value?.logs??[],[r]=o;if(r===\
+n _i({name:e}){let t=wr(e),n=wt(e,"admin"),o=t.value?.logs??[],[r]=o;if(r===\
 void 0)return s(B,{of:t,what:"compaction and erasures"});let i=o.some(({comp\
-act:a,erasing:l})=>(a??l)!==void 0);return s(M,{children:[s(df,{log:r,partit\
-ions:o,refusal:n}),s(sm,{log:r,partitions:o,refusal:n}),i&&s(kc,{codes:["com\
+act:a,erasing:l})=>(a??l)!==void 0);return s(M,{children:[s(ff,{log:r,partit\
+ions:o,refusal:n}),s(im,{log:r,partitions:o,refusal:n}),i&&s(Sc,{codes:["com\
 paction-behind","compaction-with-retention","erasure-stuck","erasures-refuse\
-d"]})]})}var im={records:1e4,characters:32*2**20},xi=class{logCount;hasHoles\
+d"]})]})}var am={records:1e4,characters:32*2**20},xi=class{logCount;hasHoles\
 ;searched=0;matchCount=0;mayLackKeys=!1;matches=[];#t=0;#e;#n;#o;constructor\
 (t,n,o){let{contains:r,key:i,since:a,until:l}=n,u=a===""?"earliest":\`timest\
 amp:\${a}\`,f=l===""?"":\`timestamp:\${l}\`;this.logCount=t.length,this.hasH\
-oles=t.some(nn),this.#e=t.map(d=>({log:d,from:u,to:f})),this.#n={contains:r,\
+oles=t.some(on),this.#e=t.map(d=>({log:d,from:u,to:f})),this.#n={contains:r,\
 key:i,scan:"true"},this.#o=o}get isDone(){return this.#e.length===0}get isFu\
-ll(){return this.matches.length>=im.records||this.#t>=im.characters}get tota\
+ll(){return this.matches.length>=am.records||this.#t>=am.characters}get tota\
 l(){let t=({log:n,from:o,to:r})=>(typeof r=="number"?r:n.endOffset)-(typeof \
 o=="number"?o:n.startOffset);return this.searched+ae(this.#e,n=>Math.max(0,t\
 (n)))}dropMatches(){this.matches=[],this.#t=0}async run(t,n){for(let[o]=this\
@@ -2506,9 +2518,9 @@ o=="number"?o:n.startOffset);return this.searched+ae(this.#e,n=>Math.max(0,t\
 ted)return;this.#s(o,r),n()}}async#r({log:t,from:n,to:o},r){try{return await\
  this.#o(t,{...this.#n,from:n,to:o},r)}catch(i){if(i.code!=="offset-trimmed"\
 )throw i;return this.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s({log:t,to\
-:n},o){let{records:r,next:i,from:a,to:l,keysMayBeMissing:u}=$n(o);if(i===nul\
+:n},o){let{records:r,next:i,from:a,to:l,keysMayBeMissing:u}=jn(o);if(i===nul\
 l||a===void 0||l===void 0)throw new Error("it doesn't report the search's pr\
-ogress");let f=Pu(o),d=r.map((p,y)=>({log:t,record:p,text:f[y]??""}));d.leng\
+ogress");let f=Tu(o),d=r.map((p,y)=>({log:t,record:p,text:f[y]??""}));d.leng\
 th>0&&(this.matches=[...this.matches,...d].sort(rb)),this.matchCount+=d.leng\
 th,this.#t+=ae(f,({length:p})=>p),this.searched+=Math.min(i,l)-a,this.mayLac\
 kKeys||=u===!0,this.#e.shift(),i<l&&this.#e.push({log:t,from:i,to:t.compact=\
@@ -2537,7 +2549,7 @@ before (",zt,")",s("input",{name:"until",...a,defaultValue:l(r)},r)]})]}),s(\
 "div",{class:"row",children:[s("button",{type:"submit",class:"primary",child\
 ren:"Search"}),s("span",{class:"note",children:"Every field is optional. The\
  search is case-sensitive."})]})]})}function ab({logs:e,criteria:t}){let n=J\
-t(()=>new xi(e,t,async(f,d,p)=>(await it(Vr(f,d),{signal:p})).text()),[]),[o\
+t(()=>new xi(e,t,async(f,d,p)=>(await it(Fr(f,d),{signal:p})).text()),[]),[o\
 ,r]=re(!0),[i,a]=re(void 0),[,l]=re({});Ze(()=>{if(!o)return;let f=new Abort\
 Controller,d=p=>{f.signal.aborted||(a(p),r(!1))};return a(void 0),n.run(f.si\
 gnal,()=>l({})).then(()=>d(),p=>d(ht(p))),()=>f.abort()},[o]);let u=()=>{!o&\
@@ -2549,7 +2561,7 @@ o,t[0]),b=n.isFull?"Drop these and continue":"Continue",x=s(M,{children:[!n.\
 isDone&&s("button",{type:"button",onClick:i,children:o?"Stop":b}),d.length>0\
 &&s("button",{type:"button",onClick:()=>db(n,t[0]?.name??""),children:["Down\
 load ",he(n.matches.length,"record")]})]});return s("div",{class:u===void 0?\
-"split":"split open",children:[u!==void 0&&f&&s(wr,{log:f,offset:u}),s(te,{i\
+"split":"split open",children:[u!==void 0&&f&&s(vr,{log:f,offset:u}),s(te,{i\
 d:"matches",title:"Matches",tools:x,children:[s("div",{class:"card-body",chi\
 ldren:[s("p",{id:"progress",children:y}),!n.isDone&&s("progress",{"aria-labe\
 l":"Searched records",value:n.searched,max:n.total}),n.mayLackKeys&&s("p",{c\
@@ -2558,7 +2570,7 @@ rd may be missing."}),r&&s("p",{class:"notice warn",role:"alert",children:[s\
 ("strong",{children:"The search has failed."})," ",S(r.message,500)]})]}),d.\
 length>0&&s(We,{title:"Matches, oldest first",columns:cb(n.logCount>1),rows:\
 d,idOf:R=>\`\${R.log.name} \${R.record.offset}\`,chosenId:\`\${f?.name??""} \
-\${a}\`,empty:""}),p]}),s(sr,{text:y,everyMs:5e3})]})}function ub(e,t,n){let\
+\${a}\`,empty:""}),p]}),s(nr,{text:y,everyMs:5e3})]})}function ub(e,t,n){let\
 {searched:o,total:r,matchCount:i,matches:a,logCount:l}=e,u=n?.partitions===v\
 oid 0?"":\` in partition \${st(n.name)}\`,f=l>1?\` in all \${k(l)} partition\
 s\`:u,d=\`\${he(r,e.hasHoles?"offset":"record")}\${f}\`,p=i>1?"match":"match\
@@ -2570,19 +2582,19 @@ Stopped after",R=e.isFull?" The page can't hold more.":"",C=\`\${k(i)} found\
 {return[{title:"Offset",kind:"tight",cell:({log:n,record:{offset:o}})=>{let \
 r=e?st(n.name):void 0,i=r===void 0?"":\` of partition \${r}\`;return s("a",{\
 href:W({record:o,partition:r}),"aria-label":\`Read offset \${o}\${i}\`,child\
-ren:k(o)})}},{title:"Time",kind:"tight",cell:({record:n})=>s(wt,{at:n.timest\
+ren:k(o)})}},{title:"Time",kind:"tight",cell:({record:n})=>s(vt,{at:n.timest\
 amp})},...e?[{title:"Partition",kind:"number",cell:({log:n})=>st(n.name)}]:[\
 ],{title:"Key",cell:({record:n})=>s(Rn,{record:n})},{title:"Value",kind:"wid\
 e",cell:({record:n})=>s(Mn,{record:n})}]}function db(e,t){let n=document.cre\
 ateElement("a");n.href=URL.createObjectURL(new Blob(e.lines(),{type:"applica\
 tion/x-ndjson"})),n.download=\`\${t.slice(0,200)}.jsonl\`,n.click(),Ue.setTi\
-mer(6e4,()=>URL.revokeObjectURL(n.href))}function am({name:e}){let t=A(["log\
-s",e]),n=J(t,async(u,f)=>er([await u.json(t)],f)),o=vt(e),r=n.problem?.code=\
+mer(6e4,()=>URL.revokeObjectURL(n.href))}function lm({name:e}){let t=A(["log\
+s",e]),n=J(t,async(u,f)=>sr([await u.json(t)],f)),o=wt(e),r=n.problem?.code=\
 =="unknown-log",i=n.value?.logs[0],a=r?void 0:i,l=Z.value.query.append!==voi\
 d 0;return s(M,{children:[s(Je,{title:e,above:[["Logs",H([])]],children:a&&s\
 ("a",{class:"button primary",href:W({append:l?"":1}),"aria-expanded":l,child\
 ren:"Append a record"})}),s(B,{of:r?{problem:n.problem}:n,what:"this log"}),\
-a&&s(_r,{log:a,children:fb(e)}),a&&s(mb,{log:a}),s(or,{reason:o}),l&&i&&s(Qf\
+a&&s(_r,{log:a,children:fb(e)}),a&&s(mb,{log:a}),s(Xo,{reason:o}),l&&i&&s(zf\
 ,{log:i,refusal:o}),a&&s(pb,{log:a,refusal:o},a.id)]})}function fb(e){let{ta\
 b:t}=Z.value.query;return t==="settings"?"The settings belong to the whole t\
 opic.":t==="removal"&&rt(e)===e?"This tab covers the whole topic.":"This pag\
@@ -2594,40 +2606,40 @@ unction pb(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,i=J(n,async \
 d=>d.list(["logs",n,"cursors"])),a=ts(n),l=Z.value.query.tab,u=["keys","sear\
 ch","cursors","queues","schedules","removal","settings"].find(d=>d===l)??"re\
 cords",f=i.value?.length?Math.max(...i.value.map(d=>d.lag)):void 0;return s(\
-M,{children:[s(Ce,{as:"tiles",facts:[["Records/s",ge(t.rate,Qt)],[Go(nn(t)),\
+M,{children:[s(Ce,{as:"tiles",facts:[["Records/s",ge(t.rate,Qt)],[er(on(t)),\
 k(r-o)],["Size",Xe(t.bytes)],["Start offset",k(o)],["End offset",k(r)],["Lar\
 gest lag",ge(f,k)]]}),s(Un,{current:u,tabs:[["records","Records"],...t.keys=\
 ==!0||u==="keys"?[["keys","Keys"]]:[],["search","Search"],["cursors","Cursor\
 s",ge(i.value?.length,k)],["queues","Queues",ge(a.value?.length,k)],["schedu\
 les","Schedules"],["removal","Compact and erase"],["settings","Settings"]]})\
-,u==="records"&&s(em,{log:t}),u==="keys"&&s(nm,{log:t}),u==="search"&&s(ki,{\
-logs:[t]}),u==="cursors"&&s(Xf,{...e,cursors:i}),u==="queues"&&s(rl,{queues:\
+,u==="records"&&s(tm,{log:t}),u==="keys"&&s(om,{log:t}),u==="search"&&s(ki,{\
+logs:[t]}),u==="cursors"&&s(em,{...e,cursors:i}),u==="queues"&&s(rl,{queues:\
 a,tools:s(di,{log:t,logs:[]})}),u==="schedules"&&s(Fs,{...e}),u==="removal"&\
 &s(_i,{name:n}),u==="settings"&&s(ii,{topic:rt(n)})]})}var gb=5,hb=3,yb=/[\\\
-d@/"']/;function lm(e){let t=e.map(r=>Co(r).error??""),n=new Map;for(let r o\
+d@/"']/;function um(e){let t=e.map(r=>Co(r).error??""),n=new Map;for(let r o\
 f t){let[i=""]=r.trim().split(/[\\r\\n]/,1),a=i.split(" ").map(l=>yb.test(l)\
 ?"":l).join(" ");n.set(a,(n.get(a)??new Set).add(i))}let o=[...n.values()].f\
 latMap(([...r])=>r.length>hb&&bb(r)||r);return[...new Set(o)].filter(r=>r!==\
-"").map(r=>({text:r,count:e.filter(i=>Vf(i,r)).length})).sort((r,i)=>i.count\
+"").map(r=>({text:r,count:e.filter(i=>Ff(i,r)).length})).sort((r,i)=>i.count\
 -r.count).slice(0,gb)}function bb(e){let[t=[],...n]=e.map(o=>o.split(" "));r\
 eturn t.map((o,r)=>n.every(i=>i[r]===o)?o:\`
 \`).join(" ").split(\`
 \`).map(o=>o.trim()).reduce((o,r)=>r.length>o.length?r:o)}var bl={type:"text\
-",spellcheck:!1,autocapitalize:"off"},Si={from:"",retriesFrom:""},um=500;asy\
-nc function vb(e,{log:t,name:n,id:o},r){let i=async(u,f={})=>e.json(A(["logs\
+",spellcheck:!1,autocapitalize:"off"},Si={from:"",retriesFrom:""},cm=500;asy\
+nc function wb(e,{log:t,name:n,id:o},r){let i=async(u,f={})=>e.json(A(["logs\
 ",t,"queues",n,u],{id:o,key:r,...f})),a=\`No job has the key \${r}.\`,l;try{\
 ({jobs:l}=await i("jobs"))}catch(u){if(ht(u).code!=="keys-not-kept")throw u;\
-let f=await Promise.all(ss.map(async d=>i(d,{limit:um})));if(f.some(({next:d\
+let f=await Promise.all(ss.map(async d=>i(d,{limit:cm})));if(f.some(({next:d\
 })=>d!==null))throw u;l=f.flatMap(d=>d.jobs),a=\`No unfinished job has the k\
 ey \${r}. Finding others needs an index by key.\`}if(l.length===0)throw new \
 St({detail:a,code:"page"});return Math.max(...l.map(({offset:u})=>u))}functi\
-on cm({queue:e}){return s("form",{class:"joined",autocomplete:"off",onSubmit\
+on dm({queue:e}){return s("form",{class:"joined",autocomplete:"off",onSubmit\
 :t=>{t.preventDefault();let n=fe(t.currentTarget,"job"),o=n.trim().replace(/\
-^"(.+)"$/,"$1");As(async r=>H(no(e,Wt(n)??await vb(r,e,o))))},children:[s("i\
+^"(.+)"$/,"$1");Os(async r=>H(no(e,Wt(n)??await wb(r,e,o))))},children:[s("i\
 nput",{name:"job",...bl,required:!0,size:12,pattern:".*\\\\S.*",title:'If th\
 e key is a number, put it in quotes: "1042"',"aria-label":"Offset or key of \
 a job",placeholder:"Offset or key"}),s("button",{type:"submit",children:"Ope\
-n job"})]})}function dm({hasError:e}){let{key:t="",error:n=""}=Z.value.query\
+n job"})]})}function fm({hasError:e}){let{key:t="",error:n=""}=Z.value.query\
 ;return s("form",{class:"row",role:"search",autocomplete:"off",onSubmit:o=>{\
 let r=o.currentTarget;o.preventDefault(),Ke(W({key:fe(r,"key"),error:fe(r,"e\
 rror"),...Si}))},children:[s("input",{name:"key",...bl,"aria-label":"Only jo\
@@ -2636,35 +2648,35 @@ ut",{name:"error",...bl,"aria-label":"Only jobs whose error contains this te\
 xt",placeholder:"Error contains",defaultValue:n},\`error \${n}\`),s("button"\
 ,{type:"submit",children:"Filter"}),t!==""&&s(ye,{to:W({key:"",...Si}),child\
 ren:"All keys"}),e&&n!==""&&s(ye,{to:W({error:"",...Si}),children:"All error\
-s"})]})}function fm({queue:e}){let{key:t,error:n}=Z.value.query,o={id:e.id,k\
-ey:t,limit:um},r=A(["logs",e.log,"queues",e.name,"dead"],o),{value:i}=J(\`\$\
+s"})]})}function mm({queue:e}){let{key:t,error:n}=Z.value.query,o={id:e.id,k\
+ey:t,limit:cm},r=A(["logs",e.log,"queues",e.name,"dead"],o),{value:i}=J(\`\$\
 {r} \${e.dead>0}\`,async a=>{let{jobs:l,next:u}=await a.json(r);return{kinds\
-:lm(l.map(({error:d})=>d??"")),among:u!==null&&\` of the first \${he(l.lengt\
+:um(l.map(({error:d})=>d??"")),among:u!==null&&\` of the first \${he(l.lengt\
 h,"job")}\`}},{everyMs:1e4,everyMsMax:12e4});return s("nav",{id:"errors",cla\
 ss:"row","aria-label":"Frequent errors",children:[s("span",{class:"note",chi\
 ldren:["Frequent errors",i?.among,i?.kinds.length===0&&": none"]}),i?.kinds.\
 map(({text:a,count:l})=>s("a",{class:"button",href:W({error:a,...Si}),"aria-\
 current":a===n?"true":void 0,children:[s("code",{children:[S(a,80),a.length>\
-80&&"\\u2026"]})," ",s("span",{class:"count",children:k(l)})]}))]})}var wb=[\
+80&&"\\u2026"]})," ",s("span",{class:"count",children:k(l)})]}))]})}var vb=[\
 ["Waiting","blue"],["Active","green"],["Delayed","amber"],["Dead","red"]];fu\
 nction _b(e,t){let n=t?.queue.id===e.id?t:void 0,o=Ue.wallNow(),{waiting:r,a\
-ctive:i,delayed:a,dead:l,done:u}=e,f=$r(u-(n?.queue.done??0),o-(n?.rates.at(\
--1)?.atMs??o));return{queue:e,jobs:bo(n?.jobs,{atMs:o,values:[r,i,a,l]}),rat\
-es:bo(n?.rates,{atMs:o,values:[f]})}}function mm({log:e,name:t}){let n=A(["l\
+ctive:i,delayed:a,dead:l,done:u}=e,f=Ar(u-(n?.queue.done??0),o-(n?.rates.at(\
+-1)?.atMs??o));return{queue:e,jobs:wo(n?.jobs,{atMs:o,values:[r,i,a,l]}),rat\
+es:wo(n?.rates,{atMs:o,values:[f]})}}function pm({log:e,name:t}){let n=A(["l\
 ogs",e,"queues",t]),o=J(n,async(b,x)=>_b(await b.json(n),x)),r=A(["logs",e])\
-,i=J(r,async b=>b.json(r),{everyMs:1e4}),a=i.value,l=vt(e),u=o.problem?.code\
+,i=J(r,async b=>b.json(r),{everyMs:1e4}),a=i.value,l=wt(e),u=o.problem?.code\
 .startsWith("unknown-")===!0,f=u||Gn(i)?void 0:o.value,d=f?.queue,p=async()=\
 >{let b=JSON.stringify({id:d?.id,paused:!d?.paused});return await Ye(n,{meth\
 od:"PUT",body:b}),d?.paused?"The queue has resumed.":"The queue is paused. A\
 ctive jobs finish."},y=[["Queues",H(["queues"])],[e,H(["logs",e],{tab:"queue\
-s"})]];return s(M,{children:[s(Je,{title:t,above:y,beside:d&&s(on,{of:Xr(d)}\
-),children:[d&&s(cm,{queue:d}),d&&s(we,{change:p,refusal:l,children:d.paused\
-?"Resume":"Pause"}),d&&a&&s(wi,{queue:d,log:a,refusal:l})]}),s(B,{of:u?{prob\
+s"})]];return s(M,{children:[s(Je,{title:t,above:y,beside:d&&s(nn,{of:Xr(d)}\
+),children:[d&&s(dm,{queue:d}),d&&s(ve,{change:p,refusal:l,children:d.paused\
+?"Resume":"Pause"}),d&&a&&s(vi,{queue:d,log:a,refusal:l})]}),s(B,{of:u?{prob\
 lem:o.problem}:o,what:"this queue"}),d&&a&&s(_r,{log:a,children:"This queue \
 doesn't read the other partitions."}),d?.counting&&s(fn,{children:s("p",{id:\
 "counting",class:"notice plain",children:[s("strong",{children:"The leader i\
 s still counting."})," Until it has finished, some delayed jobs count as wai\
-ting."]})}),Gn(i)&&s(tr,{}),s(or,{reason:l}),f&&s(xb,{...f,log:a,refusal:l},\
+ting."]})}),Gn(i)&&s(Yo,{}),s(Xo,{reason:l}),f&&s(xb,{...f,log:a,refusal:l},\
 d?.id)]})}function xb(e){let{queue:t,log:n,refusal:o}=e,{tab:r,key:i,period:\
 a}=Z.value.query,l=[...ss,"finished","workers","schedules","settings"].find(\
 d=>d===r)??"dead",u=ss.find(d=>d===l),f=t.waiting===0?"\\u2013":He(t.oldestM\
@@ -2673,23 +2685,23 @@ dest waiting",f]]}),t.events==null&&s(ci,{...e}),s(Un,{current:l,kept:{key:i\
 ,period:a},tabs:[["dead","Dead",k(t.dead)],["delayed","Delayed",k(t.delayed)\
 ],["waiting","Waiting",k(t.waiting)],["active","Active",k(t.active)],["finis\
 hed","Finished"],["workers","Workers",k(t.workers.length)],["schedules","Sch\
-edules"],["settings","Settings"]]}),u&&s(dm,{hasError:u==="dead"}),u==="dead\
-"&&s(fm,{queue:t}),u==="delayed"&&s(Wf,{queue:t,refusal:o}),u&&u!=="delayed"\
-&&s(rs,{queue:t,list:u,refusal:o}),l==="finished"&&s(Gf,{queue:t}),l==="work\
+edules"],["settings","Settings"]]}),u&&s(fm,{hasError:u==="dead"}),u==="dead\
+"&&s(mm,{queue:t}),u==="delayed"&&s(Bf,{queue:t,refusal:o}),u&&u!=="delayed"\
+&&s(rs,{queue:t,list:u,refusal:o}),l==="finished"&&s(Kf,{queue:t}),l==="work\
 ers"&&s(te,{title:"Workers",children:s(We,{title:"Workers",columns:[{title:"\
 Name",cell:({name:d})=>S(d)},{title:"Active jobs",kind:"number",cell:({activ\
 e:d})=>k(d)}],rows:t.workers.map((d,p)=>({...d,at:p})),idOf:({at:d})=>d,empt\
 y:"No worker is connected."})}),l==="schedules"&&n&&s(Fs,{log:n,refusal:o}),\
-l==="settings"&&s(Pf,{queue:t,refusal:o}),s("div",{class:"pair",children:[s(\
-yn,{title:"Jobs",lines:wb,points:e.jobs,format:Qt}),s(yn,{title:"Done",lines\
-:[["Jobs/s","green"]],points:e.rates,format:Qt})]}),t.events!=null&&s(_f,{qu\
-eue:t,log:t.events})]})}var pm=({startOffset:e,endOffset:t})=>t-e,kb=[["Reco\
-rds/s",({rate:e})=>e??0,Qt],["Records",pm,Cs],["Size",({bytes:e})=>e,Xe],["S\
+l==="settings"&&s(Cf,{queue:t,refusal:o}),s("div",{class:"pair",children:[s(\
+yn,{title:"Jobs",lines:vb,points:e.jobs,format:Qt}),s(yn,{title:"Done",lines\
+:[["Jobs/s","green"]],points:e.rates,format:Qt})]}),t.events!=null&&s(xf,{qu\
+eue:t,log:t.events})]})}var gm=({startOffset:e,endOffset:t})=>t-e,kb=[["Reco\
+rds/s",({rate:e})=>e??0,Qt],["Records",gm,Ds],["Size",({bytes:e})=>e,Xe],["S\
 tart offset",({startOffset:e})=>e,k],["End offset",({endOffset:e})=>e,k]],Sb\
 =[{title:"Name",cell:({name:e})=>s(M,{children:[s("a",{href:H(["logs",e]),ch\
 ildren:["Partition ",st(e)]}),s("span",{class:"sub",children:S(e)})]}),rank:\
-({name:e})=>e},...kb.map(([e,t,n])=>({title:e,kind:"number",cell:o=>n(t(o),n\
-n(o)),rank:t}))];function gm({name:e}){let t=vr(e),n=t.problem?.code==="unkn\
+({name:e})=>e},...kb.map(([e,t,n])=>({title:e,kind:"number",cell:o=>n(t(o),o\
+n(o)),rank:t}))];function hm({name:e}){let t=wr(e),n=t.problem?.code==="unkn\
 own-log",o=n?void 0:t.value?.logs;return s(M,{children:[s(Je,{title:e,above:\
 [["Logs",H([])]],beside:o&&s(Le,{children:["Topic with ",he(o.length,"partit\
 ion")]})}),s(B,{of:n?{problem:t.problem}:t,what:"this topic"}),o&&s(Pb,{name\
@@ -2698,7 +2710,7 @@ uery.tab,r=["search","groups","removal","settings"].find(u=>u===o)??"partiti\
 ons",i=t[0]?.rate===null?null:ae(t,u=>u.rate??0),a=n.value?.flatMap(({topics\
 :u})=>u.filter(({topic:f})=>f===e)),l=a?.length?Math.max(...a.map(u=>u.lag))\
 :void 0;return s(M,{children:[s(Ce,{as:"tiles",facts:[["Records/s",ge(i,Qt)]\
-,[Go(t.some(nn)),k(ae(t,pm))],["Size",Xe(ae(t,({bytes:u})=>u))],["Partitions\
+,[er(t.some(on)),k(ae(t,gm))],["Size",Xe(ae(t,({bytes:u})=>u))],["Partitions\
 ",k(t.length)],["Consumer groups",ge(n.value?.length,k)],["Largest lag",ge(l\
 ,k)]]}),s(Un,{current:r,tabs:[["partitions","Partitions",k(t.length)],["sear\
 ch","Search"],["groups","Consumer groups",ge(n.value?.length,k)],["removal",\
@@ -2710,68 +2722,56 @@ ttings"&&s(ii,{topic:e}),r==="settings"&&s(Cb,{name:e})]})}function Cb({name\
 :e}){let t=A(["topics",e]),{value:n}=J(t,async r=>r.json(t),{everyMs:1e4}),o\
 =Object.entries(n?.config??{});return o.length===0?null:s(te,{title:"Setting\
 s from Kafka's clients",children:s("div",{class:"card-body",children:s(Ce,{a\
-s:"list",facts:o.map(([r,i])=>[S(r),S(i)])})})})}function hm(e){let t=ze(nul\
-l);return Pn(()=>{document.title=\`\${e.server}: Token needed \\xB7 proglog\`\
-,t.current?.focus()},[e.server]),s("main",{class:"sign-in",children:s("form"\
-,{class:"card card-body",autocomplete:"off",onSubmit:n=>{n.preventDefault(),\
-Ou(fe(n.currentTarget,"token").trim())},children:[s("img",{src:"dashboard/ic\
-on.svg",alt:"",width:"40",height:"40"}),s("h1",{children:[e.server," needs a\
- token"]}),s("p",{class:"note",id:"token-note",children:"A token is a secret\
- from the cluster's access file. This page keeps it until you close the tab.\
-"}),s("label",{children:["Token",s("input",{ref:t,name:"token",type:"passwor\
-d",autocomplete:"off",required:!0,"aria-invalid":e.isRefused,"aria-described\
-by":"token-fault token-note"})]}),e.isRefused&&s("p",{id:"token-fault",class\
-:"fault",children:"The node doesn't accept this token."}),s("button",{type:"\
-submit",class:"primary",children:"Continue"})]})})}var Mb=[["Logs",[],"M4 6h\
-16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 12.5l9 4 9-4M\
-3 17l9 4 9-4"],["Schedules",["schedules"],"M12 3a9 9 0 100 18 9 9 0 000-18M1\
-2 7v5l3 2"],["Consumer groups",["groups"],"M9 5a3 3 0 100 6 3 3 0 000-6M3 20\
-a6 6 0 0112 0M16 5.3a3 3 0 010 5.4M21 20a6 6 0 00-3-5.2"],["Cluster",["clust\
-er"],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Rb(){let{stat\
-e:e,token:t}=On(An),n=On(Yo);return e!=="open"?s(hm,{server:n,isRefused:e===\
-"refused"}):s(Nb,{server:n,hasToken:t!==""})}function Nb(e){let{path:t}=On(Z\
-),n=J("cluster",async u=>u.json("cluster",{timeoutMs:5e3})),o=n.value&&js(n.\
-value),r=n.problem!==void 0,i=ze(null),a=t.join("/"),l=ze(a);return Ze(()=>{\
-let u=r?"No answer":\`\${e.server}: \${o?.title??"Connecting"}\`;document.ti\
-tle=S([u,...t.slice(-1),"proglog"].join(" \\xB7 ")),l.current!==a&&(l.curren\
-t=a,i.current?.focus(),scrollTo(0,0))}),s("div",{class:r?"frame stale":"fram\
-e",children:[s("button",{type:"button",class:"skip",onClick:()=>i.current?.f\
-ocus(),children:"Skip to the content"}),s(Lb,{...e,cluster:n,verdict:o}),s("\
-main",{ref:i,tabIndex:-1,children:[r&&s(fn,{children:s(Ob,{cluster:n})}),!r&\
-&o&&o.tone!=="good"&&a!=="cluster"&&s(fn,{children:s("p",{class:\`notice \${\
-o.tone}\`,children:[s("strong",{children:[o.title,"."]})," ",S(o.text)]})}),\
-s(Tb,{status:n.value}),s(Ku,{})]}),s("footer",{children:[["cluster","metrics\
-","readyz?verbose","openapi.json"].map(u=>s("a",{href:u,onClick:Os,children:\
-["/",u.replace("?verbose","")]})),s("span",{class:"note",children:["Times ar\
-e in ",zt]})]}),s(Xu,{}),s(sr,{text:o&&!r?\`\${o.title}. \${o.text}\`:"",eve\
-ryMs:4e3})]})}function Tb({status:e}){let{path:t}=Z.value,[n,o,r,i,a,l=""]=t\
-,u=J("logs",async(p,y)=>er(await p.list(["logs"]),y),{hasRates:!0,isPaused:o\
-===void 0?n==="schedules":n!=="groups"}),f=u.value?.logs??[],d=t.join("/");i\
-f(o===void 0){if(n===void 0||n==="logs"||n==="topics")return s(Tf,{logs:u});\
-if(n==="queues")return s(Mf,{logs:f});if(n==="schedules")return s(xc,{});if(\
-n==="groups")return s($f,{logs:f});if(n==="cluster")return s(Lf,{status:e,lo\
-gs:u})}else if(r===void 0){if(n==="logs")return s(am,{name:o},d);if(n==="top\
-ics")return s(gm,{name:rt(o)},d);if(n==="groups")return s(Af,{name:o,logs:f}\
-,d)}else if(n==="logs"&&r==="queues"&&i){if(a===void 0)return s(mm,{log:o,na\
-me:i},d);let p=a==="jobs"?Wt(l):void 0;if(p!==void 0)return s(Zf,{log:o,name\
-:i,offset:p},d)}return s(Je,{title:"There is no such page",above:[["Logs",H(\
-[])]]})}function Lb(e){let{path:t}=Z.value,{problem:n,atMs:o}=e.cluster,r=t[\
-2]??(t[0]==="logs"||t[0]==="topics"?void 0:t[0]),i=o===void 0?"No answer":\`\
-As of \${jn(o)}\`;return s("header",{children:[s("a",{class:"brand",href:H([\
-]),children:[s("img",{src:"dashboard/icon.svg",alt:"",width:"28",height:"28"\
-})," proglog"]}),s("nav",{"aria-label":"Sections",children:Mb.map(([a,l,u])=\
->s("a",{href:H(l),"aria-label":a==="Schedules"?"Schedules of all logs":void \
-0,"aria-current":l[0]===r?"page":void 0,children:[s("svg",{viewBox:"0 0 24 2\
-4","aria-hidden":"true",children:s("path",{d:u})}),a]}))}),s("div",{class:"s\
-erver",children:[s("span",{id:"server",children:e.server}),s("span",{id:"hea\
-lth",children:n===void 0?s(Le,{tone:e.verdict?.tone??"plain",children:e.verd\
-ict?\`Cluster: \${e.verdict.title}\`:"Connecting"}):s(Le,{tone:"bad",childre\
-n:i})}),e.hasToken&&s("button",{type:"button",onClick:Du,children:"Forget th\
-e token"})]})]})}function Ob({cluster:{atMs:e,problem:t}}){return s("div",{c\
-lass:"notice bad banner",role:"alert",children:[s("p",{children:[s("strong",\
-{children:e===void 0?"No answer.":"Connection lost."})," ",S(t?.message??"",\
-500)," The page keeps retrying."," ",e!==void 0&&\`It shows data from \${jn(\
-e)}.\`]}),s("button",{type:"button",onClick:vo,children:"Retry now"})]})}au(\
-s(Rb,{}),document.getElementById("app")??document.body);
+s:"list",facts:o.map(([r,i])=>[S(r),S(i)])})})})}var Mb=[["Logs",[],"M4 6h16\
+M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 12.5l9 4 9-4M3 \
+17l9 4 9-4"],["Schedules",["schedules"],"M12 3a9 9 0 100 18 9 9 0 000-18M12 \
+7v5l3 2"],["Consumer groups",["groups"],"M9 5a3 3 0 100 6 3 3 0 000-6M3 20a6\
+ 6 0 0112 0M16 5.3a3 3 0 010 5.4M21 20a6 6 0 00-3-5.2"],["Cluster",["cluster\
+"],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Rb(){let{state:\
+e,token:t}=On(Dn),n=On(Go);return e!=="open"?s(qu,{server:n,isRefused:e==="r\
+efused"}):s(Nb,{server:n,hasToken:t!==""})}function Nb(e){let{path:t}=On(Z),\
+n=J("cluster",async u=>u.json("cluster",{timeoutMs:5e3})),o=n.value&&$s(n.va\
+lue),r=n.problem!==void 0,i=ze(null),a=t.join("/"),l=ze(a);return Ze(()=>{le\
+t u=r?"No answer":\`\${e.server}: \${o?.title??"Connecting"}\`;document.titl\
+e=S([u,...t.slice(-1),"proglog"].join(" \\xB7 ")),l.current!==a&&(l.current=\
+a,i.current?.focus(),scrollTo(0,0))}),s("div",{class:r?"frame stale":"frame"\
+,children:[s("button",{type:"button",class:"skip",onClick:()=>i.current?.foc\
+us(),children:"Skip to the content"}),s(Lb,{...e,cluster:n,verdict:o}),s("ma\
+in",{ref:i,tabIndex:-1,children:[r&&s(fn,{children:s(Ob,{cluster:n})}),!r&&o\
+&&o.tone!=="good"&&a!=="cluster"&&s(fn,{children:s("p",{class:\`notice \${o.\
+tone}\`,children:[s("strong",{children:[o.title,"."]})," ",S(o.text)]})}),s(\
+Tb,{status:n.value}),s($u,{})]}),s("footer",{children:[["cluster","metrics",\
+"readyz?verbose","openapi.json"].map(u=>s("a",{href:u,onClick:Ns,children:["\
+/",u.replace("?verbose","")]})),s("span",{class:"note",children:["Times are \
+in ",zt]})]}),s(Fu,{}),s(nr,{text:o&&!r?\`\${o.title}. \${o.text}\`:"",every\
+Ms:4e3})]})}function Tb({status:e}){let{path:t}=Z.value,[n,o,r,i,a,l=""]=t,u\
+=J("logs",async(p,y)=>sr(await p.list(["logs"]),y),{hasRates:!0,isPaused:o==\
+=void 0?n==="schedules":n!=="groups"}),f=u.value?.logs??[],d=t.join("/");if(\
+o===void 0){if(n===void 0||n==="logs"||n==="topics")return s(Lf,{logs:u});if\
+(n==="queues")return s(Rf,{logs:f});if(n==="schedules")return s(kc,{});if(n=\
+=="groups")return s(Af,{logs:f});if(n==="cluster")return s(Of,{status:e,logs\
+:u})}else if(r===void 0){if(n==="logs")return s(lm,{name:o},d);if(n==="topic\
+s")return s(hm,{name:rt(o)},d);if(n==="groups")return s(Ef,{name:o,logs:f},d\
+)}else if(n==="logs"&&r==="queues"&&i){if(a===void 0)return s(pm,{log:o,name\
+:i},d);let p=a==="jobs"?Wt(l):void 0;if(p!==void 0)return s(Xf,{log:o,name:i\
+,offset:p},d)}return s(Je,{title:"There is no such page",above:[["Logs",H([]\
+)]]})}function Lb(e){let{path:t}=Z.value,{problem:n,atMs:o}=e.cluster,r=t[2]\
+??(t[0]==="logs"||t[0]==="topics"?void 0:t[0]),i=o===void 0?"No answer":\`As\
+ of \${An(o)}\`;return s("header",{children:[s("a",{class:"brand",href:H([])\
+,children:[s("img",{src:"dashboard/icon.svg",alt:"",width:"28",height:"28"})\
+," proglog"]}),s("nav",{"aria-label":"Sections",children:Mb.map(([a,l,u])=>s\
+("a",{href:H(l),"aria-label":a==="Schedules"?"Schedules of all logs":void 0,\
+"aria-current":l[0]===r?"page":void 0,children:[s("svg",{viewBox:"0 0 24 24"\
+,"aria-hidden":"true",children:s("path",{d:u})}),a]}))}),s("div",{class:"ser\
+ver",children:[s("span",{id:"server",children:e.server}),s("span",{id:"healt\
+h",children:n===void 0?s(Le,{tone:e.verdict?.tone??"plain",children:e.verdic\
+t?\`Cluster: \${e.verdict.title}\`:"Connecting"}):s(Le,{tone:"bad",children:\
+i})}),e.hasToken&&s("button",{type:"button",onClick:Su,children:"Forget the \
+token"})]})]})}function Ob({cluster:{atMs:e,problem:t}}){return s("div",{cla\
+ss:"notice bad banner",role:"alert",children:[s("p",{children:[s("strong",{c\
+hildren:e===void 0?"No answer.":"Connection lost."})," ",S(t?.message??"",50\
+0)," The page keeps retrying."," ",e!==void 0&&\`It shows data from \${An(e)\
+}.\`]}),s("button",{type:"button",onClick:bo,children:"Retry now"})]})}au(s(\
+Rb,{}),document.getElementById("app")??document.body);
 `,
 };

@@ -7,7 +7,7 @@
 import { ProglogError } from "../common/errors.js";
 import type { Right } from "../security/access.js";
 import type { AuditEvent } from "../security/audit.js";
-import type { Permissions } from "../security/pass.js";
+import type { Permissions } from "../security/permissions.js";
 import { hasCode } from "./retried-codes.js";
 import type { Session } from "./session.js";
 import { codes } from "./wire/codes.js";

@@ -13,22 +13,22 @@ import type { Random } from "../common/random.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
-import type { AuthServices } from "../security/visit.js";
+import type { AuthServices } from "../security/auth-context.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls/tls-files.js";
 import { TlsListener } from "../wire/tls/tls-listener.js";
-import { Unavailability } from "./absence.js";
-import type { UnavailabilitySources } from "./absence.js";
 import type { NewTopics } from "./admin/parts.js";
+import { supportedApis } from "./api-versions.js";
+import type { KafkaServices } from "./api-versions.js";
 import type { KafkaLimits } from "./api.js";
 import { Brokers } from "./brokers.js";
 import type { BrokerSources } from "./brokers.js";
 import { Connection } from "./connection.js";
 import type { CloseCause, ConnectionParts } from "./connection.js";
 import { SharedMemory } from "./memory.js";
-import { supportedApis } from "./offer.js";
-import type { KafkaServices } from "./offer.js";
 import { Session } from "./session.js";
+import { Unavailability } from "./unavailability.js";
+import type { UnavailabilitySources } from "./unavailability.js";
 
 export interface KafkaListenerParts extends UnavailabilitySources, AuthServices {
   readonly services: KafkaServices;

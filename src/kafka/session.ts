@@ -13,9 +13,9 @@
 import type { Caller } from "../common/caller.js";
 import { bearerOf } from "../security/access.js";
 import type { Right } from "../security/access.js";
+import { AuthContext } from "../security/auth-context.js";
+import type { AuthServices } from "../security/auth-context.js";
 import type { LogScope } from "../security/log-scope.js";
-import { AuthContext } from "../security/visit.js";
-import type { AuthServices } from "../security/visit.js";
 import { codes, noFailure } from "./wire/codes.js";
 import type { Failure } from "./wire/codes.js";
 import { apiVersionsKey } from "./wire/messages.js";

@@ -5,7 +5,7 @@
  * Invariant: together, they never have more than `--metrics-series-max` series. A subject, such as
  * a queue, is shown with all of its series or with none.
  */
-import { lostCountOf } from "../common/api/attention.js";
+import { lostCountOf } from "../common/api/concerns.js";
 import type { QueueStatus } from "../common/api/queues.js";
 import { jobStates } from "../common/api/queues.js";
 import type { Steps } from "../common/work-budget.js";

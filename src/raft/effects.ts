@@ -56,8 +56,8 @@ export interface Proposal {
 
 export type Event =
   /**
-   * `isFull` is true if this node's free disk space is down to its reserve (room.ts). `readTicks`
-   * is how long the disk has been busy with a single read (fitness.ts).
+   * `isFull` is true if this node's free disk space is down to its reserve (disk-space.ts).
+   * `readTicks` is how long the disk has been busy with a single read (fitness.ts).
    */
   | { readonly type: "tick"; readonly isFull?: boolean; readonly readTicks?: number }
   /** Leader: appends an entry only to see which members store it. */

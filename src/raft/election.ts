@@ -14,13 +14,13 @@ import { assert } from "../common/assert.js";
 import { yieldTurn } from "./crashed-leader.js";
 import { checkFitness, hearsLeader, isDiskStalled, wantsOtherLeader } from "./fitness.js";
 import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
-import { checkStickyVoters } from "./loyal-voters.js";
 import { hasQuorum } from "./quorum.js";
 import { appendNoop, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
 import { checkCommits, adoptSlowLeaderCount, isYielding, slowLeaderCount } from "./slow-commits.js";
 import { isIn } from "./state.js";
 import type { RaftState } from "./state.js";
+import { checkStickyVoters } from "./sticky-voters.js";
 
 /**
  * Leader stickiness. A node is "loyal" if it is the leader, or has recently heard from a leader

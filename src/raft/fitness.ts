@@ -13,10 +13,10 @@
  * that its disk works.
  */
 import { leaderSilenceTicks } from "./crashed-leader.js";
+import { isFull } from "./disk-space.js";
 import type { RoleCause } from "./effects.js";
 import type { Fitness, NodeId } from "./message.js";
 import { hasQuorum } from "./quorum.js";
-import { isFull } from "./room.js";
 import type { RaftState } from "./state.js";
 
 /** Durations, as multiples of the election timeout. */

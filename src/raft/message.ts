@@ -99,8 +99,8 @@ export interface VoteRequest extends Addressed {
 
 interface WithSpareBytes {
   /**
-   * The sender's free disk space beyond its reserve (room.ts). The host adds this field when it
-   * sends the message.
+   * The sender's free disk space beyond its reserve (disk-space.ts). The host adds this field when
+   * it sends the message.
    */
   readonly spareBytes?: number;
 }

@@ -12,6 +12,8 @@ import type { Random } from "../common/random.js";
 import { hasCommittedInTerm, maybeCommit } from "./commit.js";
 import { handleChange, isLagging, maybeStepDown } from "./configuration.js";
 import { handlePeerDown } from "./crashed-leader.js";
+import { blockingVoters } from "./disk-space.js";
+import type { NeededBytes } from "./disk-space.js";
 import type { Effect, Event, Proposal } from "./effects.js";
 import {
   checkLeadership,
@@ -47,8 +49,6 @@ import {
   tickHeartbeat,
 } from "./replication.js";
 import { becomeFollower } from "./roles.js";
-import { blockingVoters } from "./room.js";
-import type { NeededBytes } from "./room.js";
 import { commitWaitTicks, maybeAskToCampaign, slowLeaderCount } from "./slow-commits.js";
 import { handleSnapshotFetched, handleSnapshotOffer, handleSnapshotResponse } from "./snapshot.js";
 import { RaftState } from "./state.js";

@@ -6,10 +6,10 @@
  * carry the number of recent handovers, so that the next leader continues the backoff. The pause
  * doesn't apply to a failing leader (fitness.ts).
  */
+import { blockingVoters, isFull } from "./disk-space.js";
 import type { NodeId, VoteResponse } from "./message.js";
 import { hasQuorum } from "./quorum.js";
 import { becomeFollower } from "./roles.js";
-import { blockingVoters, isFull } from "./room.js";
 import type { RaftState } from "./state.js";
 import { furthestVoter, sendTimeoutNow } from "./transfer.js";
 

@@ -130,7 +130,7 @@ interface Failing {
    * disks work. This is the index of that entry. It is cleared when the leader is fit again.
    */
   testIndex?: number | undefined;
-  /** Tick since which the other voters have looked able to serve (loyal-voters.ts). */
+  /** Tick since which the other voters have looked able to serve (sticky-voters.ts). */
   othersAbleTick?: number | undefined;
 }
 
@@ -191,8 +191,8 @@ export class RaftState {
    */
   slowLeaders = { tick: -Infinity, count: 0 };
   /**
-   * Spare disk space (room.ts) of this node, and of each peer that has responded since this node
-   * campaigned.
+   * Spare disk space (disk-space.ts) of this node, and of each peer that has responded since this
+   * node campaigned.
    */
   readonly spareBytes = new Map<NodeId, number>();
   /**

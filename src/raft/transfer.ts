@@ -3,11 +3,11 @@
  * entries that it lacks, and asks it to campaign at once. If the target hasn't taken over within an
  * election timeout, the leader accepts proposals again.
  */
+import { isFull } from "./disk-space.js";
 import { isFitPeer } from "./fitness.js";
 import type { NodeId } from "./message.js";
 import { maybeAppend } from "./replication.js";
 import { endTransfer } from "./roles.js";
-import { isFull } from "./room.js";
 import { isIn } from "./state.js";
 import type { RaftState } from "./state.js";
 

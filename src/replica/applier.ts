@@ -4,15 +4,15 @@
  * at a time.
  *
  * The applier waits while the commit log still has too much to write to its files, while a rewrite
- * is waiting for disk space (retention/rewrite-room.ts), and while a snapshot is being installed.
+ * is waiting for disk space (retention/rewrite-space.ts), and while a snapshot is being installed.
  *
  * Invariant: an entry that was read from disk is only applied if the log still has an entry with
  * the same index and term. The entry may have been truncated during the read, and another one
  * committed at its index.
  */
 import type { Clock, Timer } from "../common/clock.js";
-import type { Applied, Input, StateMachine } from "../machine/state-machine.js";
 import type { Entry, Raft } from "../raft/index.js";
+import type { Applied, Input, StateMachine } from "../state-machine/state-machine.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 
 export interface ApplierParts {

@@ -10,7 +10,7 @@
  */
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import type { Applied } from "../machine/state-machine.js";
+import type { Applied } from "../state-machine/state-machine.js";
 import { refusalError } from "./refusals.js";
 
 /** Called with the entry's result, with "done" after a leadership transfer, or with an error. */

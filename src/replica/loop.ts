@@ -12,7 +12,6 @@ import { setRoutineTimer } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import type { WorkBudget } from "../common/work-budget.js";
-import type { Applied, StateMachine } from "../machine/state-machine.js";
 import type { Logger } from "../observability/logger.js";
 import type {
   Effect,
@@ -25,6 +24,7 @@ import type {
   Raft,
   RoleCause,
 } from "../raft/index.js";
+import type { Applied, StateMachine } from "../state-machine/state-machine.js";
 import type { CheckpointStore } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { Disk } from "../storage/disk/disk.js";
@@ -34,29 +34,29 @@ import { Applier } from "./applier.js";
 import { Background } from "./background.js";
 import { Changes } from "./changes.js";
 import { Checkpointer } from "./checkpointer.js";
-import { memberDisksOf, ReplicationWaits } from "./copy-waits.js";
 import { DurableWaits } from "./durable-waits.js";
 import { decodeEntry, frameOf, numberCommand } from "./entry-frame.js";
-import { RetainedStates } from "./kept-states.js";
 import type { ReplicaOptions } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Proposals } from "./proposals.js";
 import { Reads } from "./reads.js";
 import { refusalError } from "./refusals.js";
+import { memberDisksOf, ReplicationWaits } from "./replication-waits.js";
+import { RetainedStates } from "./retained-states.js";
 import { droppableFor } from "./retention/follower-hold.js";
 import { JournalHold } from "./retention/journal-hold.js";
-import { RewriteSpace } from "./retention/rewrite-room.js";
-import { SnapshotInstaller } from "./snapshot/snapshot-installing.js";
-import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
+import { RewriteSpace } from "./retention/rewrite-space.js";
+import { SnapshotInstaller } from "./snapshot/snapshot-installer.js";
+import type { SnapshotPort } from "./snapshot/snapshot-installer.js";
 import { isBulk } from "./transport.js";
 import type { Transport } from "./transport.js";
 import { ClockWatch } from "./watch/clock-watch.js";
-import { SlowDiskDetector } from "./watch/disk-pace.js";
-import { DiskProbe } from "./watch/disk-test.js";
+import { DiskProbe } from "./watch/disk-probe.js";
 import { copies, DiskWatch } from "./watch/disk-watch.js";
 import { Lag } from "./watch/lag.js";
-import { LeaderHealth } from "./watch/lead-watch.js";
+import { LeaderHealth } from "./watch/leader-health.js";
 import type { ReplicaObserver } from "./watch/observer.js";
+import { SlowDiskDetector } from "./watch/slow-disk-detector.js";
 
 /**
  * A node with this much spare disk space doesn't report the amount to the leader, because the disk
@@ -197,7 +197,7 @@ export class ReplicaLoop {
     });
   }
 
-  /** Free disk space beyond the reserve (raft/room.ts). */
+  /** Free disk space beyond the reserve (raft/disk-space.ts). */
   get #spareBytes(): number {
     const { raftLog, logs } = this.#parts;
     return raftLog.isFull || logs.isFull ? 0 : this.diskWatch.spareBytes;
@@ -424,7 +424,7 @@ export class ReplicaLoop {
     });
   }
 
-  /** Adds `spareBytes` to a response if disk space is getting low (raft/room.ts). */
+  /** Adds `spareBytes` to a response if disk space is getting low (raft/disk-space.ts). */
   #withSpareBytes(message: Message): Message {
     if (message.type !== "appendResponse" && message.type !== "voteResponse") return message;
     const spareBytes = this.#spareBytes;

@@ -10,9 +10,6 @@
  * commit logs aren't changed before the checkpoint and the Raft log are known to be consistent with
  * each other.
  */
-import { encodeSettings } from "../machine/command.js";
-import type { Settings } from "../machine/command.js";
-import { StateMachine } from "../machine/state-machine.js";
 import { Raft } from "../raft/index.js";
 import type {
   Configuration,
@@ -21,6 +18,9 @@ import type {
   Member,
   RaftOptions,
 } from "../raft/index.js";
+import { encodeSettings } from "../state-machine/command.js";
+import type { Settings } from "../state-machine/command.js";
+import { StateMachine } from "../state-machine/state-machine.js";
 import {
   checkCovered,
   checkFollows,
@@ -33,7 +33,7 @@ import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
 import { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { DamageError } from "../storage/damage.js";
 import { stampSlot } from "../storage/frame.js";
-import type { EntryLocations } from "../storage/raft-log/entry-places.js";
+import type { EntryLocations } from "../storage/raft-log/entry-locations.js";
 import { RaftLogStore } from "../storage/raft-log/raft-log.js";
 import type { OpenedRaftLog, RaftLogOptions } from "../storage/raft-log/raft-log.js";
 import { frameOf, parseConfiguration } from "./entry-frame.js";

@@ -12,6 +12,7 @@ import { inPart } from "../common/api/atomic.js";
 import { present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import type { Proposal, Refusal } from "../raft/index.js";
 import {
   conditionBytesMax,
   conditionBytesOf,
@@ -20,16 +21,15 @@ import {
   mayShareEntry,
   partBytes,
   recordBytesOf,
-} from "../machine/command.js";
-import type { Append, AtomicAppend, Part } from "../machine/command.js";
+} from "../state-machine/command.js";
+import type { Append, AtomicAppend, Part } from "../state-machine/command.js";
 import type {
   Applied,
   AppliedPart,
   AtomicDrop,
   Dropped,
   SequenceFault,
-} from "../machine/state-machine.js";
-import type { Proposal, Refusal } from "../raft/index.js";
+} from "../state-machine/state-machine.js";
 import { cursorError, jobError, refusalError, stopping, unknownLog } from "./refusals.js";
 
 /** The result of a successful append: where its records are in the log. */
@@ -253,9 +253,9 @@ export class Proposals {
       if (pending.append.log !== log) conditionBytes += partBytes;
       log = pending.append.log;
       const isFull = bytes > this.#limits.entryBytesMax || conditionBytes > conditionBytesMax;
-      // Atomic appends and void appends (machine/producers.ts) each get an entry of their own. A
-      // void append can't share one because it has no records, and the appends within an entry are
-      // identified by their first record.
+      // Atomic appends and void appends (state-machine/producers.ts) each get an entry of their
+      // own. A void append can't share one because it has no records, and the appends within an
+      // entry are identified by their first record.
       const isAlone = pending.append.count === 0 || pending.atomic !== undefined;
       if (group.length > 0 && (isFull || isAlone)) break;
       group.push(pending);

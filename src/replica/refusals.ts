@@ -3,9 +3,9 @@
  * change that may still happen after its error (`transfer-unconfirmed`).
  */
 import { ProglogError } from "../common/errors.js";
-import type { CursorAnswer } from "../machine/cursor-table.js";
-import type { JobFault } from "../machine/queues/queue-table.js";
 import type { Refusal } from "../raft/index.js";
+import type { CursorAnswer } from "../state-machine/cursor-table.js";
+import type { JobFault } from "../state-machine/queues/queue-table.js";
 
 /** The error for a log that never existed or was deleted. */
 export function unknownLog(detail: string): ProglogError {
@@ -100,7 +100,7 @@ const changeRefusals = {
   superseded: "A later request to transfer leadership replaced this one.",
 } as const satisfies Partial<Record<Refusal, string>>;
 
-/** The answer of a node that has stopped serving (service/comparing). */
+/** The answer of a node that has stopped serving (service/consistency-check). */
 export function outvoted(): ProglogError {
   const what = "This node has stopped serving, because its state differs from that of most members";
   return new ProglogError(

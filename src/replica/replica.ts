@@ -9,14 +9,14 @@ import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import { formatFor } from "../common/formats.js";
 import type { WorkBudget } from "../common/work-budget.js";
-import { encodeCommand, recordBytesOf } from "../machine/command.js";
-import type { Append, AtomicAppend } from "../machine/command.js";
-import type { LogChanges, LogTrim } from "../machine/log-table.js";
-import type { Applied, MachineState } from "../machine/state-machine.js";
-import { tableEntries } from "../machine/table.js";
-import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
 import { hasQuorum } from "../raft/index.js";
 import type { ConfigurationChange, Event, NodeId, RaftStatus } from "../raft/index.js";
+import { encodeCommand, recordBytesOf } from "../state-machine/command.js";
+import type { Append, AtomicAppend } from "../state-machine/command.js";
+import type { LogChanges, LogTrim } from "../state-machine/log-table.js";
+import type { Applied, MachineState } from "../state-machine/state-machine.js";
+import { tableEntries } from "../state-machine/table.js";
+import type { AnswerOf, ChangeOf, TableName } from "../state-machine/table.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { frameKinds } from "../storage/frame.js";
@@ -24,28 +24,28 @@ import type { FrameKind } from "../storage/frame.js";
 import { keyWidthOf } from "../storage/keys/key-width.js";
 import type { AddressBook } from "./address-book.js";
 import type { Background } from "./background.js";
-import type { ReplicationWaits } from "./copy-waits.js";
 import { Formats } from "./formats.js";
 import { KeyIndexes } from "./indexes/key-indexes.js";
-import { LeaderTasks } from "./leading.js";
-import type { LeaderWork } from "./leading.js";
 import { ReplicaLoop } from "./loop.js";
 import type { ReplicaParts } from "./loop.js";
-import { ProposalBatcher } from "./pace.js";
 import type { AppendDone } from "./proposals.js";
 import { cannotConfirm } from "./reads.js";
 import { outvoted, refusalError, stopping } from "./refusals.js";
 import { answerSegment } from "./repair/segment-exchange.js";
 import type { SegmentAnswer, SegmentRequest } from "./repair/segment-exchange.js";
 import { ReplicaDisk } from "./replica-disk.js";
-import { OutvotedMembers } from "./serving.js";
 import { SegmentTimes } from "./indexes/segment-times.js";
-import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
+import { LeaderTasks } from "./leader-tasks.js";
+import type { LeaderWork } from "./leader-tasks.js";
+import { OutvotedMembers } from "./outvoted-members.js";
+import { ProposalBatcher } from "./proposal-batching.js";
+import type { ReplicationWaits } from "./replication-waits.js";
 import type { SnapshotPart, SnapshotRequest } from "./snapshot/snapshot-parts.js";
-import { sendSnapshot } from "./snapshot/snapshot-sending.js";
 import type { NodeInfo } from "./transport.js";
 import type { Lag } from "./watch/lag.js";
 import { DiskWiper } from "./retention/disk-wiper.js";
+import type { SnapshotPort } from "./snapshot/snapshot-installer.js";
+import { sendSnapshot } from "./snapshot/snapshot-sender.js";
 
 /**
  * Who leads, and whether a leader can be elected. Callers use it to choose between the errors
@@ -66,8 +66,8 @@ interface Batch {
 /** Maximum total weight of the table changes in one entry, so that the entry is quick to apply. */
 const entryWeightMax = 2000;
 /**
- * This many unanswered writes count as a backlog (pace.ts). A single producer never causes one,
- * because it has at most five in flight.
+ * This many unanswered writes count as a backlog (proposal-batching.ts). A single producer never
+ * causes one, because it has at most five in flight.
  */
 const backlogMin = 8;
 
@@ -361,7 +361,7 @@ export class Replica {
    *
    * The appends of one turn of the event loop share an entry, as far as they fit. Appends for named
    * logs share a separate entry. As long as appends come one at a time, they don't wait for the end
-   * of the turn. A busy leader collects appends for a little longer (pace.ts).
+   * of the turn. A busy leader collects appends for a little longer (proposal-batching.ts).
    *
    * @param done Called exactly once. A rejection may come before `propose` returns.
    * @param onDurable Called at most once, before `done`, when this node's disk holds the append.
@@ -482,9 +482,9 @@ export class Replica {
   }
 
   /**
-   * Chooses the best voter to lead next, excluding members that have stopped serving (serving.ts).
-   * Returns undefined, which leaves the choice to the core, if all other members are serving or no
-   * voter qualifies.
+   * Chooses the best voter to lead next, excluding members that have stopped serving
+   * (outvoted-members.ts). Returns undefined, which leaves the choice to the core, if all other
+   * members are serving or no voter qualifies.
    */
   #servingVoter(): NodeId | undefined {
     if (this.serving.outvotedIds.size === 0) return undefined;

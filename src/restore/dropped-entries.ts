@@ -2,8 +2,8 @@
  * The entries that `recover` drops: which may be dropped, what they hold, and where
  * their files are kept (ADR-0059).
  */
-import { decodeConditions, decodeParts } from "../machine/command.js";
 import type { Entry } from "../raft/index.js";
+import { decodeConditions, decodeParts } from "../state-machine/command.js";
 import { asideDirectory } from "../storage/damage.js";
 import { readWholeFile, replaceFile } from "../storage/disk/disk.js";
 import type { Disk } from "../storage/disk/disk.js";

@@ -4,8 +4,8 @@
  * This is for a cluster whose majority is permanently lost. No quorum can say which of the last
  * entries were committed, so the recovery keeps everything that this node has. Records that only
  * the others had are lost. The new cluster has its own id and never merges with the old one. It
- * never gives out a number or an epoch that the lost entries may have used (new-numbers.ts). That
- * needs the newest disk format, which is safe because this node is the only member.
+ * never gives out a number or an epoch that the lost entries may have used (advance-counters.ts).
+ * That needs the newest disk format, which is safe because this node is the only member.
  *
  * It's also the way out if an entry stops every node. Then it drops that entry and all later ones.
  *
@@ -48,12 +48,12 @@ import {
 import type { FoundLog } from "../storage/raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 import { UsageError } from "../common/usage-error.js";
+import { withAdvancedCounters } from "./advance-counters.js";
 import { keepRaftFiles, keptDirectoryOf, whyNotBefore } from "./dropped-entries.js";
-import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./held-entries.js";
-import { LogExtents } from "./held-logs.js";
-import { withAdvancedCounters } from "./new-numbers.js";
+import { LogExtents } from "./log-extents.js";
 import { createRaftLog, spareBytes } from "./offline-logs.js";
 import { replayed } from "./replay.js";
+import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./stored-entries.js";
 
 export interface RecoverParts {
   /** The data directory. The caller must have locked it. */

@@ -6,12 +6,12 @@
  * evicted segments go at once, and the disk needs only about the local size.
  */
 import type { Clock } from "../common/clock.js";
-import type { BucketChange } from "../machine/bucket-table.js";
-import type { RewriteChange } from "../machine/cleaning-table.js";
-import { decodeCommand, encodeCommand, encodeParts } from "../machine/command.js";
-import { StateMachine } from "../machine/state-machine.js";
 import type { Entry } from "../raft/index.js";
 import { inputOf } from "../replica/applier.js";
+import type { BucketChange } from "../state-machine/bucket-table.js";
+import type { RewriteChange } from "../state-machine/cleaning-table.js";
+import { decodeCommand, encodeCommand, encodeParts } from "../state-machine/command.js";
+import { StateMachine } from "../state-machine/state-machine.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
 import { CommitLogs } from "../storage/commit-log/commit-logs.js";
@@ -19,7 +19,7 @@ import type { SegmentId } from "../storage/commit-log/segment.js";
 import type { Disk } from "../storage/disk/disk.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
 import { Failing, syncBytes } from "./offline-logs.js";
-import type { RestoreSpace } from "./restore-room.js";
+import type { RestoreSpace } from "./restore-space.js";
 
 export interface ReplayParts {
   readonly disk: Disk;

@@ -8,7 +8,7 @@ import { settingsInForce } from "../common/api/log-settings.js";
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { erasuresAmong } from "../common/holes.js";
-import { defaultLogName, withWideKeys } from "../machine/log-table.js";
+import { defaultLogName, withWideKeys } from "../state-machine/log-table.js";
 import type { BackupReader, SavedLog } from "../storage/backup-file.js";
 import { isLocal } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, LogState } from "../storage/checkpoint/checkpoint.js";

@@ -2,7 +2,7 @@
  * Creates the data directory of a new cluster of one node from a backup. Backups of other logs can
  * be added as long as no node has run with the directory.
  *
- * The backup is read once, and verified while its records are written (founding.ts).
+ * The backup is read once, and verified while its records are written (bootstrap.ts).
  *
  * Invariant: no log is added to a directory once a node has run with it, because other nodes may
  * have copied that node's state. The files of an added log are valid only once the checkpoint is
@@ -10,7 +10,6 @@
  */
 import { formatFor } from "../common/formats.js";
 import { topicOf } from "../common/api/log-description.js";
-import { defaultLogName } from "../machine/log-table.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
 import { checkpointIn } from "../service/logs/cluster-backups.js";
 import { checkName } from "../service/logs/replicated-logs.js";
@@ -27,17 +26,18 @@ import { readIdentity } from "../storage/identity.js";
 import { findRaftLog } from "../storage/raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 import { UsageError } from "../common/usage-error.js";
+import { defaultLogName } from "../state-machine/log-table.js";
+import { replacing, withAdvancedCounters } from "./advance-counters.js";
 import {
   bootstrapCluster,
   bootstrapState,
   unlimitedRetention,
   whileLocked,
   withUnlimitedRetention,
-} from "./founding.js";
-import type { BootstrapParts, RestoredIds } from "./founding.js";
-import { replacing, withAdvancedCounters } from "./new-numbers.js";
+} from "./bootstrap.js";
+import type { BootstrapParts, RestoredIds } from "./bootstrap.js";
 import { restoredTerm } from "./offline-logs.js";
-import { RestoreSpace } from "./restore-room.js";
+import { RestoreSpace } from "./restore-space.js";
 import { writeCluster, writeLog } from "./restore-writing.js";
 import type { RestoreWriting } from "./restore-writing.js";
 

@@ -5,7 +5,7 @@
  * off.
  */
 import { ProglogError } from "../common/errors.js";
-import { messageBytesMaxDefault } from "../wire/held-channel.js";
+import { messageBytesMaxDefault } from "../wire/managed-channel.js";
 
 export interface RpcOptions {
   /**

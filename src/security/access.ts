@@ -7,8 +7,8 @@
 import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";
 import { invalid } from "./access-content.js";
-import { Permissions } from "./pass.js";
-import type { Credentials, SignedToken } from "./pass.js";
+import { Permissions } from "./permissions.js";
+import type { Credentials, SignedToken } from "./permissions.js";
 import { Rules } from "./rules.js";
 import type { AccessOptions } from "./rules.js";
 
@@ -36,7 +36,7 @@ export function basicPasswordOf(authorization: string | undefined): string | und
 export class Access {
   /** The token that this node sends to other nodes. It stays the same until a restart. */
   readonly nodeToken: string | undefined;
-  /** The calls and connections under way (visit.ts). */
+  /** The calls and connections under way (auth-context.ts). */
   readonly visits = new Set<{ review(): void }>();
   /** How many streams or waits each owner of narrowed tokens has. */
   readonly shares = new Map<string, number>();

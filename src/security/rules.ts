@@ -15,8 +15,8 @@ import { invalid, isFields, isText, readContent } from "./access-content.js";
 import type { Entry, IssuerEntry } from "./access-content.js";
 import { commonKeys, rangeOf, rangesFor } from "./key-scope.js";
 import { commonLogs } from "./log-scope.js";
-import { anonymousGrant, areKeyScoped, Permissions } from "./pass.js";
-import type { Credentials, Grant, SignedToken } from "./pass.js";
+import { anonymousGrant, areKeyScoped, Permissions } from "./permissions.js";
+import type { Credentials, Grant, SignedToken } from "./permissions.js";
 import { includes } from "./rights.js";
 import type { Right } from "./rights.js";
 

@@ -15,7 +15,7 @@ import { claimsIn } from "./jwt.js";
 import type { Check, TokenProblem } from "./jwt.js";
 import { rangeOf } from "./key-scope.js";
 import { isLogList } from "./log-scope.js";
-import type { Narrowing, SignedToken } from "./pass.js";
+import type { Narrowing, SignedToken } from "./permissions.js";
 import { hashOf } from "./rules.js";
 
 const tokenLengthMax = 8192;

@@ -5,9 +5,9 @@
  * Invariant: a call is relayed at most once. Nodes that disagree about the leader could otherwise
  * pass it around, and it could be applied long after its caller gave up.
  */
+import { ownApiVersion } from "../common/api/api-version.js";
 import { logsOfAtomic } from "../common/api/atomic.js";
 import { requireAdded } from "../common/api/cluster-change.js";
-import { ownApiVersion } from "../common/api/levels.js";
 import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { eventsIn, operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
@@ -29,7 +29,7 @@ import type {
 import type { NodeBucket } from "./bucket/node-bucket.js";
 import type { Cleaning } from "./cleaning/cleaning.js";
 import type { CatchUp } from "./cluster/catch-up.js";
-import type { ConsistencyCheck } from "./comparing/comparing.js";
+import type { ConsistencyCheck } from "./consistency-check/consistency-check.js";
 import type { GroupResets } from "./cursors/group-resets.js";
 import type { Groups, VisibleLogs } from "./cursors/groups.js";
 import type { Damage } from "./damage/damage.js";

@@ -3,9 +3,9 @@
  * message without a number is about the default log, as all messages were in release 0.1.0.
  */
 import { ProglogError } from "../common/errors.js";
-import { defaultLogName } from "../machine/log-table.js";
 import { unknownLog } from "../replica/refusals.js";
 import type { LogScope } from "../security/log-scope.js";
+import { defaultLogName } from "../state-machine/log-table.js";
 import type { LogService, LogsService } from "./api.js";
 
 export interface LogSources {

@@ -89,7 +89,10 @@ export const frameKinds = {
    * Raft log only: an empty frame, written at a clean shutdown to mark all earlier ones as durable.
    */
   barrier: 18,
-  /** Commit log only: the records that remain in a range of offsets (commit-log/survivors.ts). */
+  /**
+   * Commit log only: the records that remain in a range of offsets
+   * (commit-log/compacted-frames.ts).
+   */
   survivors: 24,
 } as const;
 

@@ -6,7 +6,7 @@
  * errors as in production. The only addition: virtual time moves while a call is awaited.
  */
 import { InternalClient } from "../client/client.js";
-import { ProcessKeepAlive } from "../client/core/open-calls.js";
+import { ProcessKeepAlive } from "../client/core/process-keep-alive.js";
 import type { RecordLoop } from "../client/grpc/client-log.js";
 import type { ClientOptions } from "../client/grpc/options.js";
 import type { SeededRandom } from "./seeded-random.js";

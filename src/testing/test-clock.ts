@@ -4,7 +4,7 @@
  */
 import { callSafely } from "../common/callbacks.js";
 import type { Timer } from "../common/clock.js";
-import { formatValue } from "../common/shown-value.js";
+import { formatValue } from "../common/format-value.js";
 import type { VirtualTime } from "./virtual-time.js";
 
 /** A cluster's virtual clock. You can pass its methods around without binding them. */

@@ -8,7 +8,7 @@
 import { isIPv6 } from "node:net";
 
 import { ProglogError } from "../common/errors.js";
-import { formatValue } from "../common/shown-value.js";
+import { formatValue } from "../common/format-value.js";
 
 export interface Address {
   /** A name, an IPv4 address, or an IPv6 address without its brackets. */

@@ -5,9 +5,9 @@
  * Never merge or rename the methods, because nodes and clients of other releases call them. As
  * proto3 has no null, an empty string or 0 often stands for a missing value.
  */
+import { capApiVersion } from "../common/api/api-version.js";
 import { requireAdded } from "../common/api/cluster-change.js";
 import { parseExplanation, parseStatus } from "../common/api/cluster-status.js";
-import { capApiVersion } from "../common/api/levels.js";
 import { ticketOf } from "../common/api/operations.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";

@@ -12,7 +12,7 @@
 import { onAbort } from "../common/abort.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import { SmallMap } from "../common/few.js";
+import { SmallMap } from "../common/small-map.js";
 import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
 import {
   fromServiceError,
@@ -21,11 +21,11 @@ import {
   maskForeignCluster,
   mayBeMethodBlocked,
 } from "./call-errors.js";
+import { lateError, withDeadlineExtension } from "./call-options.js";
+import type { RpcCallOptions, WatchLate } from "./call-options.js";
 import { cancellationOf, decodeAnswers, encodeCall, joined, sharedMax } from "./calls-codec.js";
 import type { AnswerItem } from "./calls-codec.js";
 import { describedError, fromProduceError } from "./described-error.js";
-import { lateError, withDeadlineExtension } from "./call-terms.js";
-import type { RpcCallOptions, WatchLate } from "./call-terms.js";
 
 /** The part of a grpc-js call that the stream uses. */
 export interface Duplex {

@@ -11,8 +11,8 @@
  * refused in every message. Otherwise, the id would be decoded with replacement characters, and
  * could match another producer's id.
  */
-import { perMessageMax } from "../common/api/append-terms.js";
-import type { Conditions } from "../common/api/append-terms.js";
+import { perMessageMax } from "../common/api/append-batching.js";
+import type { Conditions } from "../common/api/append-batching.js";
 import type { GappedBatch } from "../common/api/gapped-batch.js";
 import { uniqueOf } from "../common/api/job-options.js";
 import type { KeyCondition, Unique } from "../common/api/keys.js";

@@ -18,17 +18,17 @@ import { traceHeaders } from "../common/traceparent.js";
 import { requireAddress } from "./addresses.js";
 import { bindings } from "./bindings.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
+import { lateError, withDeadlineExtension } from "./call-options.js";
+import type { CallMetadata, RpcCallOptions } from "./call-options.js";
 import { CallStream } from "./call-stream.js";
-import { lateError, withDeadlineExtension } from "./call-terms.js";
-import type { CallMetadata, RpcCallOptions } from "./call-terms.js";
 import { callsPath } from "./calls-codec.js";
 import { ConnectionPool } from "./connection-pool.js";
 import type { PooledCall } from "./connection-pool.js";
-import { openManagedChannel, watchLate } from "./held-channel.js";
-import type { ChannelLimits, ManagedChannel } from "./held-channel.js";
 import { onDeadline } from "./link/client-internals.js";
 import { callDirectly } from "./link/direct.js";
-import type { Peer } from "./link/screen.js";
+import type { Peer } from "./link/stream-interceptor.js";
+import { openManagedChannel, watchLate } from "./managed-channel.js";
+import type { ChannelLimits, ManagedChannel } from "./managed-channel.js";
 import { SharedCalls } from "./shared-calls.js";
 
 /** Metadata that names the caller's cluster. A node of another cluster refuses the call. */

@@ -9,9 +9,9 @@ import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { bindings, methodOf } from "./bindings.js";
 import { withoutRefusal } from "./call-errors.js";
+import type { RpcCallOptions } from "./call-options.js";
 import { streamIdleMs } from "./call-stream.js";
 import type { CallStream } from "./call-stream.js";
-import type { RpcCallOptions } from "./call-terms.js";
 import { sharedMax } from "./calls-codec.js";
 
 interface OperationCall<N extends Name> {

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, vi } from "vitest";
 
 import { startNode } from "../../src/index.js";
-import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/leveldb-checkpoint.js";
 import { freePort } from "../support/cluster/ports.js";
 import { runWith } from "../unit/cli/proglog/run-with.js";
 import type { Answer } from "./answers.js";

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 
 import { startNode } from "../../src/index.js";
 import { codes } from "../../src/kafka/wire/codes.js";
-import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/leveldb-checkpoint.js";
 import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
 import { kafkaJs } from "../e2e/kafka/kafka-cluster.js";
 import { freePort } from "../support/cluster/ports.js";

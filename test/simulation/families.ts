@@ -1,7 +1,9 @@
 /** The families of runs. A family says which features a run has, and its seed decides the rest. */
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { withAdverseConditions, withBlackouts } from "./bad-day.js";
+import { withAdverseConditions, withBlackouts } from "./adverse-conditions.js";
 import { withBucket, withMishap } from "./bucket/plan.js";
+import { withDisasterRecoveries } from "./disaster-recovery/plan.js";
+import { withSmallDisks } from "./disk-space/plan.js";
 import { withLastingFaults } from "./liveness/lasting-faults.js";
 import { withAtomic } from "./model/atomic/plan.js";
 import { withCareless } from "./model/careless/plan.js";
@@ -21,9 +23,7 @@ import { withSchedules } from "./model/schedules/plan.js";
 import { withTransactions } from "./model/transactions.js";
 import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
 import type { FaultClass, Plan } from "./plan.js";
-import { withSmallDisks } from "./room/plan.js";
 import { withSlowness } from "./slowness.js";
-import { withDisasterRecoveries } from "./succession/plan.js";
 
 interface Family {
   /** Added to each seed, so that the same seed has other faults in another family. */

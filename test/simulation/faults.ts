@@ -18,7 +18,7 @@ import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.j
 import type { FaultClass } from "./plan.js";
 import { durableImage, provenBytes, sealedSegments } from "./durable-image.js";
 import type { SealedSegment } from "./durable-image.js";
-import { SilentFaults } from "./silences.js";
+import { SilentFaults } from "./silent-faults.js";
 import type { World } from "./world.js";
 
 type Fault = (node: SimulatedNode) => void;

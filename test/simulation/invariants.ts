@@ -13,7 +13,7 @@ import { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import { durableImage, faultOfCheckpoint } from "./durable-image.js";
 import { compresses } from "./plan.js";
-import { staleCandidateOf } from "./programs/usurper.js";
+import { staleCandidateOf } from "./programs/stale-candidate.js";
 import type { World } from "./world.js";
 
 /** The last observed state of a node, within one life of its process. */

@@ -4,8 +4,8 @@
  */
 import { isDeepStrictEqual } from "node:util";
 
-import { tableEntries } from "../../src/machine/table.js";
-import type { Table, TableName } from "../../src/machine/table.js";
+import { tableEntries } from "../../src/state-machine/table.js";
+import type { Table, TableName } from "../../src/state-machine/table.js";
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { World } from "./world.js";
 

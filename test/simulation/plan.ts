@@ -10,10 +10,10 @@ import type { NodeLimits } from "../../src/agent/node-core.js";
 import type { NodeOptions } from "../../src/agent/options/options.js";
 import type { LinkFaults } from "../../src/testing/simulated/network.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { AdverseConditions } from "./bad-day.js";
+import type { AdverseConditions } from "./adverse-conditions.js";
 import type { BucketPlan } from "./bucket/plan.js";
+import type { RecoveryMethod } from "./disaster-recovery/plan.js";
 import type { ModelPlan } from "./model/plan.js";
-import type { RecoveryMethod } from "./succession/plan.js";
 
 /** The classes of faults, as reports name them. */
 export const faultClasses = [
@@ -51,7 +51,7 @@ export type FaultClass =
   | (typeof diskClasses)[number]
   | (typeof departureClasses)[number]
   | (typeof stormClasses)[number]
-  // Only seeds of the model have these (see silences.ts).
+  // Only seeds of the model have these (see silent-faults.ts).
   | "silent-connections"
   | "stale-leaders";
 
@@ -104,7 +104,7 @@ export interface Plan {
     readonly copiesRate: number;
   };
   readonly logs: LogUse;
-  /** True if files are damaged, which nodes must heal by themselves (see damages.ts). */
+  /** True if files are damaged, which nodes must heal by themselves (see disk-damage.ts). */
   readonly damagesFiles: boolean;
   /** What each program with the package's own client does. */
   readonly programs: readonly ProgramKind[];
@@ -127,13 +127,13 @@ export interface Plan {
 
 /** How a run uses named logs and cursors. */
 interface LogUse {
-  /** Number of operators who create and delete logs (see log-keeper.ts). */
+  /** Number of operators who create and delete logs (see log-operator.ts). */
   readonly keepers: number;
   /** Number of workers that copy one log to another (see pipe.ts). */
   readonly pipeWorkers: number;
   /** Whether only one of them works at a time. */
   readonly isPipeExclusive: boolean;
-  /** Number of clerks who append to a log by key (see shop.ts). */
+  /** Number of clerks who append to a log by key (see key-updaters.ts). */
   readonly clerks: number;
 }
 

@@ -87,7 +87,7 @@ export class World {
   readonly failures: { readonly node: SimulatedNode; readonly error: Error }[] = [];
   /** The node whose disk was damaged. It may report damage. */
   damaged: SimulatedNode | undefined;
-  /** Nodes that must heal damage by themselves (see damages.ts). */
+  /** Nodes that must heal damage by themselves (see disk-damage.ts). */
   readonly ailing = new Set<SimulatedNode>();
   /** Names of the nodes that have asked an operator to delete their `damaged/`. */
   readonly unwiped = new Set<string>();

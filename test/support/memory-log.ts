@@ -18,8 +18,6 @@ import {
 } from "../../src/common/record.js";
 import type { LogRecord, RecordBatch, RecordContent } from "../../src/common/record.js";
 import { systemClock } from "../../src/common/system.js";
-import { Producers } from "../../src/machine/producers.js";
-import type { ProducerSequence } from "../../src/machine/producers.js";
 import type {
   AppendAnswer,
   AppendOutcome,
@@ -35,6 +33,8 @@ import type {
   StreamRequest,
 } from "../../src/service/api.js";
 import type { PeerCalls } from "../../src/service/peer-calls.js";
+import { Producers } from "../../src/state-machine/producers.js";
+import type { ProducerSequence } from "../../src/state-machine/producers.js";
 import { onlyMatching } from "./matching.js";
 
 const recordBytesMax = 8 * 1024 * 1024;

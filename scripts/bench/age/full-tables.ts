@@ -9,7 +9,7 @@ import { credentials } from "@grpc/grpc-js";
 
 import { Client } from "../../../src/client/client.js";
 import { LogClient } from "../../../src/gen/log/v1/log.js";
-import { channelOptions } from "../../../src/wire/held-channel.js";
+import { channelOptions } from "../../../src/wire/managed-channel.js";
 import type { NodeProcess } from "../../../test/support/cluster/harness.js";
 import { until } from "../../../test/support/cluster/poll.js";
 import { oneRecord, inParallel, patienceMs, produceMessages, times } from "../loads/bulk.js";

@@ -8,7 +8,7 @@ import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { Client as GrpcClient, credentials } from "@grpc/grpc-js";
 
 import { Client } from "../../../src/index.js";
-import { channelOptions } from "../../../src/wire/held-channel.js";
+import { channelOptions } from "../../../src/wire/managed-channel.js";
 import { TestCluster } from "../../../test/support/cluster/harness.js";
 import { EtcdCluster } from "../etcd/cluster.js";
 import { syncMs } from "./floors.js";

@@ -12,7 +12,7 @@ import type { ClientDuplexStream } from "@grpc/grpc-js";
 
 import { recordHeaderBytes, writeRecord } from "../../../src/common/record.js";
 import { LogService, ProduceBatchResponse } from "../../../src/gen/log/v1/log.js";
-import { channelOptions } from "../../../src/wire/held-channel.js";
+import { channelOptions } from "../../../src/wire/managed-channel.js";
 import { rpcSecrets } from "../../../test/support/cluster/secrets.js";
 import type { Load, Meter } from "./load.js";
 

@@ -9,7 +9,7 @@ import { performance } from "node:perf_hooks";
 
 import { Client, credentials } from "@grpc/grpc-js";
 
-import { channelOptions } from "../../../src/wire/held-channel.js";
+import { channelOptions } from "../../../src/wire/managed-channel.js";
 import { Samples } from "../loads/samples.js";
 import { echoPath } from "./echo-server.js";
 

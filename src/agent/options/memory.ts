@@ -2,7 +2,7 @@
  * Divides `--memory-bytes` between the buffers and caches of a node or a gateway (ADR-0071).
  *
  * The shares add up to less than the whole, because most bytes are copied on their way, and the
- * copies stay until the next garbage collection. test/e2e/machines measures the sum.
+ * copies stay until the next garbage collection. test/e2e/infrastructure measures the sum.
  */
 import { totalmem } from "node:os";
 

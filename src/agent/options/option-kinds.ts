@@ -4,6 +4,7 @@
  * A value that doesn't fit its row is refused, never adjusted. Zero is a value like any other and
  * never means "use the default".
  */
+import { formatValue } from "../../common/format-value.js";
 import {
   isPemText,
   isPlainPath,
@@ -11,7 +12,6 @@ import {
   withoutUrlSecrets,
 } from "../../common/text/secret-text.js";
 import { byteUnits, parseSize } from "../../common/text/size.js";
-import { formatValue } from "../../common/shown-value.js";
 import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
 import type { Tags } from "../../common/tags.js";
 import { parseAddress } from "../../wire/addresses.js";

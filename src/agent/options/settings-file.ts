@@ -10,8 +10,8 @@ import type { YAMLError } from "yaml";
 
 import { ownerAdvice } from "../../common/denied-file.js";
 import { UsageError } from "../../common/usage-error.js";
-import { startOf, YamlPitfalls } from "./misreadings.js";
-import type { Dialect, Refuse } from "./misreadings.js";
+import { startOf, YamlPitfalls } from "./yaml-pitfalls.js";
+import type { Dialect, Refuse } from "./yaml-pitfalls.js";
 
 const bytesMax = 1024 * 1024;
 const nodeDialect: Dialect = { isDescription: false, isData: (keys) => keys.at(-1) === "claims" };

@@ -14,7 +14,7 @@ import { printableValue } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { environmentNameOf } from "../../agent/options/options.js";
 import type { OptionKey } from "../../agent/options/options.js";
-import { quoted, withVariable } from "../shell-words.js";
+import { quoted, withVariable } from "../shell-quoting.js";
 
 export interface ChildNodeOptions {
   readonly name: string;

@@ -16,8 +16,8 @@ import { optionTable } from "../../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../../agent/options/options.js";
 import type { OptionKey } from "../../agent/options/options.js";
 import { UsageError } from "../../common/usage-error.js";
-import { exitCodes } from "../surroundings.js";
-import type { ProcessContext } from "../surroundings.js";
+import { exitCodes } from "../process-context.js";
+import type { ProcessContext } from "../process-context.js";
 
 /**
  * Prints the options first, because they show where the path of a wrong file was set.

@@ -4,8 +4,8 @@
  * Only log events may go to standard output.
  */
 import type { GatewayOptions } from "../../agent/options/gateway-options.js";
-import type { ProcessContext } from "../surroundings.js";
-import { runService } from "./service-life.js";
+import type { ProcessContext } from "../process-context.js";
+import { runService } from "./service-lifecycle.js";
 
 /** Runs the gateway until it's stopped, and resolves with the exit code. */
 export async function runGateway(

@@ -5,15 +5,15 @@
  */
 import { join } from "node:path";
 
-import { entriesAfter } from "../../restore/held-entries.js";
-import { dryRunEntries } from "../../restore/trial.js";
+import { dryRunEntries } from "../../restore/dry-run.js";
+import { entriesAfter } from "../../restore/stored-entries.js";
 import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
 import type { StoredState } from "../../storage/inspect/inspect-report.js";
 import { inspectDirectory } from "../../storage/inspect/inspect.js";
-import { exitCodes } from "../surroundings.js";
-import type { ProcessContext } from "../surroundings.js";
+import { exitCodes } from "../process-context.js";
+import type { ProcessContext } from "../process-context.js";
 import { warnIfRunning } from "./lock-holder.js";
 import { badEntryLines } from "./recover-lines.js";
 

@@ -10,7 +10,7 @@ import { resolveOptions } from "../../agent/options/option-sources.js";
 import type { ResolvedOptions } from "../../agent/options/option-sources.js";
 import { optionGroups } from "../../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../../agent/options/options.js";
-import type { ProcessContext } from "../surroundings.js";
+import type { ProcessContext } from "../process-context.js";
 
 /** The arguments of a command as yargs split them. */
 export type SplitArguments = Readonly<Record<string, unknown>>;

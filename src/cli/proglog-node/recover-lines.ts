@@ -5,9 +5,9 @@
 import { join } from "node:path";
 
 import type { DroppedEntries } from "../../restore/dropped-entries.js";
-import type { LogExtent, NamedLogExtent } from "../../restore/held-logs.js";
+import type { LogExtent, NamedLogExtent } from "../../restore/log-extents.js";
 import type { Recovered } from "../../restore/recover.js";
-import type { Comparison, NodeReport } from "../../restore/survivors.js";
+import type { Comparison, NodeReport } from "../../restore/surviving-nodes.js";
 import { counted } from "../../service/explain/types.js";
 import { badEntryPage, badEntryText } from "../../storage/entry-error.js";
 import type { BadEntry } from "../../storage/entry-error.js";

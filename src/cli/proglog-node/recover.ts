@@ -12,23 +12,28 @@ import { join, resolve } from "node:path";
 
 import type { Argv } from "yargs";
 
+import { preservingOwner } from "../../agent/file-ownership.js";
 import { whyNotBefore } from "../../restore/dropped-entries.js";
 import { recover } from "../../restore/recover.js";
 import type { Recovered } from "../../restore/recover.js";
-import { compare, isFurther, nodeReportOf, parseNodeReports } from "../../restore/survivors.js";
-import type { NodeReport } from "../../restore/survivors.js";
 import { nodeOptions } from "../../agent/options/options.js";
-import { preservingOwner } from "../../agent/owners.js";
 import { UsageError } from "../../common/usage-error.js";
 import { StartError } from "../../agent/start-error.js";
 import { systemRandom } from "../../common/system.js";
-import { LevelDbCheckpointStore } from "../../storage/checkpoint/level-checkpoint.js";
+import {
+  compare,
+  isFurther,
+  nodeReportOf,
+  parseNodeReports,
+} from "../../restore/surviving-nodes.js";
+import type { NodeReport } from "../../restore/surviving-nodes.js";
+import { LevelDbCheckpointStore } from "../../storage/checkpoint/leveldb-checkpoint.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
 import { inspectDirectory } from "../../storage/inspect/inspect.js";
+import { exitCodes } from "../process-context.js";
+import type { ProcessContext } from "../process-context.js";
 import { integerOf, textsOf } from "../proglog/flags.js";
-import { exitCodes } from "../surroundings.js";
-import type { ProcessContext } from "../surroundings.js";
 import { warnIfRunning } from "./lock-holder.js";
 import type { SplitArguments } from "./node-flags.js";
 import {

@@ -8,8 +8,8 @@ import { environmentNameOf } from "../../agent/options/options.js";
 import { openVolume } from "../../agent/slots/start.js";
 import type { Slot } from "../../agent/slots/volume.js";
 import { UsageError } from "../../common/usage-error.js";
-import { exitCodes } from "../surroundings.js";
-import type { ProcessContext } from "../surroundings.js";
+import { exitCodes } from "../process-context.js";
+import type { ProcessContext } from "../process-context.js";
 
 export async function listSlots(
   flag: string | undefined,

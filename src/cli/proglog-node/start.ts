@@ -6,15 +6,15 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 
+import { preservingOwner } from "../../agent/file-ownership.js";
 import type { ResolvedOptions } from "../../agent/options/option-sources.js";
 import type { NodeOptions } from "../../agent/options/options.js";
-import { preservingOwner } from "../../agent/owners.js";
 import type { RunningNode } from "../../agent/running-node.js";
 import { present } from "../../common/assert.js";
 import type { Logger } from "../../observability/logger.js";
-import type { ProcessContext } from "../surroundings.js";
-import { runService } from "./service-life.js";
-import type { Started } from "./service-life.js";
+import type { ProcessContext } from "../process-context.js";
+import { runService } from "./service-lifecycle.js";
+import type { Started } from "./service-lifecycle.js";
 
 /** Runs the node, and resolves with the exit code after everything has been closed. */
 export async function start(

@@ -27,7 +27,7 @@ import { exitCodeMeanings, exitCodeOf, exitCodes } from "./exit-codes.js";
 import { addConnectionFlags, connectionOf, globalGroup, logAdvice } from "./flags.js";
 import type { Connection } from "./flags.js";
 import { Output } from "./output.js";
-import type { ProglogContext } from "./surroundings.js";
+import type { ProglogContext } from "./process-context.js";
 
 const columns = 80;
 

@@ -11,7 +11,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Output } from "./output.js";
-import type { ProglogContext } from "./surroundings.js";
+import type { ProglogContext } from "./process-context.js";
 
 /** The client, the flags and the output of a command. */
 export interface Session {

@@ -10,7 +10,7 @@ import { formatDuration, parseDuration } from "../../common/text/duration.js";
 import { UsageError } from "../../common/usage-error.js";
 import { isToken } from "../../client/core/token.js";
 import type { SecretOptions } from "../../client/grpc/secrets.js";
-import { formatValue } from "../../common/shown-value.js";
+import { formatValue } from "../../common/format-value.js";
 import { isAddress } from "../../wire/addresses.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 

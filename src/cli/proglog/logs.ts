@@ -31,7 +31,7 @@ import {
 import { Progress } from "./progress.js";
 import { acceptDamage } from "./records/accept-damage.js";
 import { partitionCounts } from "./topics/partition-notes.js";
-import { waitingFor } from "./waiting.js";
+import { waitingFor } from "./wait-notices.js";
 
 const actions = ["list", "show", "create", "set", "compact", "accept-damage", "delete"] as const;
 const actionWords = "list, show, create, set, compact, accept-damage or delete";

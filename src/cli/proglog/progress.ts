@@ -4,7 +4,7 @@
  */
 import type { Timer } from "../../common/clock.js";
 import { clearLine } from "../terminal-text.js";
-import type { ProglogContext } from "./surroundings.js";
+import type { ProglogContext } from "./process-context.js";
 
 /** Commands that take less than this show no progress. */
 const patienceMs = 1000;

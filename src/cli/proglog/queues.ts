@@ -26,8 +26,8 @@ import {
   textOf,
   textsOf,
 } from "./flags.js";
-import { showHistory, showJob } from "./one-job.js";
-import type { Print } from "./one-job.js";
+import { showHistory, showJob } from "./job-details.js";
+import type { Print } from "./job-details.js";
 import { notePartition, noteQueues } from "./topics/partition-notes.js";
 import {
   escapeLine,

@@ -12,6 +12,7 @@ import { JsonValue } from "../../client/grpc/record.js";
 import type { ListedSchedule, Schedule, ScheduleRule } from "../../common/api/schedules.js";
 import { everyMsRange } from "../../common/api/schedules.js";
 import { ProglogError } from "../../common/errors.js";
+import { mapConcurrent } from "../../common/map-concurrent.js";
 import { timestampText } from "../../http/response/representation.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, Session } from "./command.js";
@@ -30,7 +31,6 @@ import {
 import { isJson } from "./json-lines.js";
 import { notePartition } from "./topics/partition-notes.js";
 import { escapeLine, valueText } from "./queue-lines.js";
-import { mapConcurrent } from "../../common/few-at-once.js";
 import { tableLines } from "./table.js";
 
 const setFlags = {

@@ -8,7 +8,7 @@ import type { ClusterStatus, Explanation } from "../../common/api/cluster-status
 import type { DamageReport } from "../../common/api/damage.js";
 import type { In, Out } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
-import { formatValue } from "../../common/shown-value.js";
+import { formatValue } from "../../common/format-value.js";
 import type { CallOptions, Calls, ClientName } from "./calls.js";
 import { acceptDamage } from "./keys/damage.js";
 import type { AcceptDamageOptions } from "./keys/damage.js";

@@ -13,10 +13,12 @@ import type { Schedule, ScheduleRule } from "../../common/api/schedules.js";
 import { present } from "../../common/assert.js";
 import { errorIn } from "./error-context.js";
 import type { Context } from "./error-context.js";
-import { Bookmark } from "./loops/bookmark.js";
 import type { CallOptions, Calls } from "./calls.js";
-import { cancellableLoop } from "./loops/cancellable-loop.js";
-import type { Ready } from "./loops/cancellable-loop.js";
+import { Bookmark } from "./consumers/bookmark.js";
+import { cancellableLoop } from "./consumers/cancellable-loop.js";
+import type { Ready } from "./consumers/cancellable-loop.js";
+import { RangeEnd } from "./consumers/range-end.js";
+import { RecordBatcher } from "./consumers/record-batcher.js";
 import { CursorLoop } from "./cursors/cursor-loop.js";
 import { beforeChange, invalid } from "./errors.js";
 import { KeyLock } from "./keys/key-lock.js";
@@ -52,8 +54,6 @@ import { Queue, queuesOf } from "./queues/queue.js";
 import type { QueueOptions } from "./queues/queue.js";
 import type { ResultLog } from "./queues/results.js";
 import type { JobRecords } from "./queues/worker.js";
-import { RangeEnd } from "./loops/range-end.js";
-import { RecordBatcher } from "./loops/record-lists.js";
 import type { Deadline } from "./retries.js";
 import {
   deleteSchedule,
@@ -65,8 +65,8 @@ import {
 import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
 import { validatedSourceOf, validatorOf } from "./typed/invalid-values.js";
 import type { InvalidOptions, TypedConsumeOptions } from "./typed/invalid-values.js";
-import { ConsumerTimeout } from "./wait-limit.js";
 import { warnOfUndefined } from "./options/undefined-options.js";
+import { ConsumerTimeout } from "./wait-timeout.js";
 
 /** Options of `setCursor`. */
 export interface SetCursorOptions extends CallOptions {

@@ -9,7 +9,7 @@ import type { Limits, Operation } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { closedError, isClosing, withOutcome } from "./errors.js";
-import { backOffBeforeRetry } from "./try-pause.js";
+import { backOffBeforeRetry } from "./retry-backoff.js";
 
 /** How long a call may take, including all its tries. */
 export interface Deadline {

@@ -12,7 +12,7 @@ import { refuseUnknownOptions } from "../core/options/known-options.js";
 import { checkRecord, JsonValue } from "../core/options/record-input.js";
 import type { RecordInput, RecordValue } from "../core/options/record-input.js";
 import { dataPath } from "./bindings.js";
-import type { PlainInit } from "./one-cluster.js";
+import type { PlainInit } from "./cluster-guard.js";
 
 /** No node accepts a longer request, however large its records may be. */
 const requestCharsMax = (16 * 1024 + 64) * 1024;

@@ -12,7 +12,7 @@ import type { RecordInput } from "../core/options/record-input.js";
 import { withDelay } from "../core/queues/delay.js";
 import { copyOf, jsonBodyOf, latin1Of } from "./append-request.js";
 import { asError } from "./errors.js";
-import { overdueMs } from "./lookout.js";
+import { overdueMs } from "./liveness-probe.js";
 import { HttpCursorRecord, recordOf } from "./record.js";
 import { toJson } from "./servers.js";
 import type { FetchParts } from "./transport.js";

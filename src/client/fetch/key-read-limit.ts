@@ -8,8 +8,8 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { Semaphore } from "../../common/semaphore.js";
+import { overdueMs } from "../core/liveness-probe.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { overdueMs } from "../core/lookout.js";
 import type { Deadline } from "../core/retries.js";
 
 const inFlightMax = { browser: 6, perLog: 64 };

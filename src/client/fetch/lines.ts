@@ -6,7 +6,7 @@
  * has holes.
  */
 import { parseJson } from "../../common/text/parse-json.js";
-import type { Fingerprint } from "../core/loops/bookmark.js";
+import type { Fingerprint } from "../core/consumers/bookmark.js";
 import { progressOf, recordOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 

@@ -5,7 +5,7 @@
  * All logs of a client share its servers. Each log has its own queues of appends, so a slow append
  * to one log doesn't delay the others.
  */
-import type { TrackerRole } from "../core/appends/lane.js";
+import type { TrackerRole } from "../core/appends/call-tracker.js";
 import type { ReadyOptions } from "../core/appends/workload.js";
 import { invalid } from "../core/errors.js";
 import type { KeyStream } from "../core/keys/key-stream.js";

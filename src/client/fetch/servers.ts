@@ -9,18 +9,18 @@ import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { Features } from "../../common/api/features.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { setIdleTimer } from "../../common/silence.js";
+import { setIdleTimer } from "../../common/idle-timeout.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
 import { KnownPosition } from "../core/appends/known-position.js";
+import { LivenessProbe, overdueMs } from "../core/liveness-probe.js";
+import { ReadLatencies } from "../core/read-latencies.js";
+import { ClusterGuard } from "./cluster-guard.js";
+import type { PlainInit } from "./cluster-guard.js";
 import { withCountedBody } from "./counted-body.js";
-import { LivenessProbe, overdueMs } from "../core/lookout.js";
-import { ReadLatencies } from "../core/read-times.js";
 import { silent } from "./errors.js";
-import { probeResponseOf, sendProbe } from "./lookout.js";
-import { ClusterGuard } from "./one-cluster.js";
-import type { PlainInit } from "./one-cluster.js";
+import { probeResponseOf, sendProbe } from "./liveness-probe.js";
 
 export interface HttpServersParts {
   /** Base URLs, at least one. */
@@ -39,7 +39,7 @@ export interface RequestTry {
   readonly timeoutMs: number;
   /**
    * Only for a request that is safe to repeat. After this time, and again and again, the client
-   * checks whether it should give up before `timeoutMs` (core/lookout.ts).
+   * checks whether it should give up before `timeoutMs` (core/liveness-probe.ts).
    */
   readonly patienceMs?: number | undefined;
   /** How long the server may hold the request on purpose. */

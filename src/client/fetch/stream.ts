@@ -14,7 +14,7 @@ import type { Clock } from "../../common/clock.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import { hasCode } from "../core/errors.js";
 import { notOfNode, silent } from "./errors.js";
-import { overdueMs } from "./lookout.js";
+import { overdueMs } from "./liveness-probe.js";
 import type { HttpServers } from "./servers.js";
 
 export interface HttpStreamParts {

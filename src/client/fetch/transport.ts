@@ -18,7 +18,7 @@ import { isServerFault } from "../core/server-faults.js";
 import { retryPauseMs } from "./backoff.js";
 import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
 import { asError, isBlockedByProxy, notOfNode } from "./errors.js";
-import { overdueMs } from "./lookout.js";
+import { overdueMs } from "./liveness-probe.js";
 import { toJson } from "./servers.js";
 import type { HttpServers } from "./servers.js";
 

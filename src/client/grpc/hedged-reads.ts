@@ -1,12 +1,12 @@
 /**
  * Sends copies of an overdue read to a load balancer, which may give them to other nodes. The first
- * one that ends counts. core/lookout.ts decides when a copy may help.
+ * one that ends counts. core/liveness-probe.ts decides when a copy may help.
  *
  * Invariants: a change never gets a copy. No copy outlives the first request.
  */
 import { linkedAbort } from "../../common/abort.js";
 import { operations, waitMsOf } from "../../common/api/operations.js";
-import type { LivenessProbe } from "../core/lookout.js";
+import type { LivenessProbe } from "../core/liveness-probe.js";
 import type { CallLimits, NodeCalls } from "./node-calls.js";
 
 /** Returns the same calls, with hedged reads if the address is that of a load balancer. */

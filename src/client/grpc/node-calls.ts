@@ -8,10 +8,10 @@
 import type { RecordMatch } from "../../common/api/keys.js";
 import type { Call } from "../../common/api/operations.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
+import type { RpcCallOptions } from "../../wire/call-options.js";
 import type { BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.js";
 import type { Consistency } from "../core/options/read-options.js";
 import type { TokenSource } from "../core/token.js";
-import type { RpcCallOptions } from "../../wire/call-terms.js";
 
 /** How long a call may take, and a signal that ends it earlier. */
 export interface CallLimits extends Pick<RpcCallOptions, "onSent"> {

@@ -5,8 +5,8 @@
  */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatValue } from "../../common/format-value.js";
 import type { Random } from "../../common/random.js";
-import { formatValue } from "../../common/shown-value.js";
 import { systemClock, systemRandom } from "../../common/system.js";
 import { isAddress } from "../../wire/addresses.js";
 import { traceSourceOf } from "../core/active-trace.js";

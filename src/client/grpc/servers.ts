@@ -12,8 +12,8 @@
  * A standby is probably in another region, so it's tried last, unless a seed leads to it.
  *
  * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
- * the same cluster. A node that failed is avoided until it answers a probe (core/lookout.ts), and
- * used anyway if all others failed too.
+ * the same cluster. A node that failed is avoided until it answers a probe
+ * (core/liveness-probe.ts), and used anyway if all others failed too.
  */
 import { linkedAbort, unlessAborted } from "../../common/abort.js";
 import type { ClusterStatus } from "../../common/api/cluster-status.js";
@@ -29,8 +29,8 @@ import type { ServerInfo } from "../core/cluster-admin.js";
 import { ClusterChoice } from "../core/cluster-choice.js";
 import { foreignClusterWarning } from "../core/cluster-rules.js";
 import type { Ballot, CastBallot, KnownCluster } from "../core/cluster-rules.js";
-import { LivenessProbe } from "../core/lookout.js";
-import { ReadLatencies } from "../core/read-times.js";
+import { LivenessProbe } from "../core/liveness-probe.js";
+import { ReadLatencies } from "../core/read-latencies.js";
 import type { Deadline } from "../core/retries.js";
 import type { ClientChannels } from "./node-calls.js";
 

@@ -13,7 +13,7 @@ import { backoffMs } from "../../common/random.js";
 import { isMethodBlocked } from "../../wire/call-errors.js";
 import type { ClientName, LogInfoListener, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
-import { overdueMs } from "../core/lookout.js";
+import { overdueMs } from "../core/liveness-probe.js";
 import type { Consistency } from "../core/options/read-options.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
 import { endOf } from "./consume/log-reads.js";

@@ -13,7 +13,7 @@ export type GivenSettings = { readonly [Name in SettingName]?: NonNullable<LogSe
 interface SettingRow {
   /** A limit of 0 is no limit, whereas a duration of 0 is a value like any other. */
   readonly kind: "switch" | "sizeLimit" | "ageLimit" | "duration";
-  /** The first level of servers that knows it (levels.ts). */
+  /** The first level of servers that knows it (api-version.ts). */
   readonly since: number;
   /** The first disk format that stores it. */
   readonly format: number;

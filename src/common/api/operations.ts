@@ -5,6 +5,7 @@
  * The tables in wire/bindings.ts and service/handlers.ts have the same keys, so the compiler finds
  * a missing row. Browsers load this file, so it must never import gRPC or a module of Node.
  */
+import { apiVersionFor } from "./api-version.js";
 import { bytesOfAtomic } from "./atomic.js";
 import type { AtomicAnswer, AtomicCalls, AtomicReceipt, AtomicRequest } from "./atomic.js";
 import type { BucketProgress, BucketReport, BucketTask } from "./bucket-calls.js";
@@ -27,7 +28,6 @@ import type {
 import type { HistoryPage, HistoryRequest } from "./job-events.js";
 import type { FoundResult, ResultRequest } from "./job-results.js";
 import type * as queue from "./queues.js";
-import { apiVersionFor } from "./levels.js";
 import { logSettings } from "./log-settings.js";
 import { queueSettings } from "./queue-settings.js";
 import type { AcceptDamageRequest, DamageReport } from "./damage.js";
@@ -82,7 +82,7 @@ interface View {
  * caller must be allowed to use that log.
  */
 interface Shapes {
-  /** With `log`, the ticket also notes where that log ends. For `level`, see levels.ts. */
+  /** With `log`, the ticket also notes where that log ends. For `level`, see api-version.ts. */
   takeTicket: [
     { readonly log?: string | undefined },
     { readonly ticket: string; readonly level?: number | undefined },
@@ -202,8 +202,8 @@ export interface Operation<N extends Name = Name> {
   /** True if another member leads after the call. */
   readonly movesLeader?: true;
   /**
-   * The level of the first servers that have the call (levels.ts). A function if later ones have
-   * added fields. Missing if all servers have the call, or if its callers can do without it.
+   * The level of the first servers that have the call (api-version.ts). A function if later ones
+   * have added fields. Missing if all servers have the call, or if its callers can do without it.
    */
   readonly needs?: number | ((request: In<N>) => number);
   /** What the call counts towards a server's limit for the bytes of appends. */

@@ -66,7 +66,7 @@ type Kind =
 
 export type QueueSettingRow = Kind & {
   readonly default: number | string | boolean | null;
-  /** The first level of servers that knows it (levels.ts). */
+  /** The first level of servers that knows it (api-version.ts). */
   readonly since: number;
   /** The first disk format that stores it. */
   readonly format: number;

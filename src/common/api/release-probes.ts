@@ -1,6 +1,6 @@
 /**
- * Finds out what a server can do if it reports no level (levels.ts), because it, or a server behind
- * it, runs release 0.8.0 or an earlier one.
+ * Finds out what a server can do if it reports no level (api-version.ts), because it, or a server
+ * behind it, runs release 0.8.0 or an earlier one.
  *
  * Never add a probe. These releases don't change, and all later ones report their level.
  */

@@ -11,7 +11,7 @@ import type { Offsets } from "../../common/api/record-count.js";
 import { erasesKey } from "../../common/api/removal.js";
 import { pathOf } from "./address.js";
 import type { Parameters } from "./address.js";
-import type { RatedLog } from "./attention.js";
+import type { RatedLog } from "./concerns.js";
 import type { Load, Round } from "./poll.js";
 import { pageOf } from "./record-text.js";
 import type { RecordPage, ShownRecord } from "./record-text.js";

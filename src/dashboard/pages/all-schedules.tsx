@@ -7,18 +7,18 @@ import { useMemo } from "preact/hooks";
 
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { Schedule, SchedulesPage } from "../../common/api/schedules.js";
+import { useRefusal } from "../components/actions.js";
+import { Heading, LoadStatus } from "../components/basics.js";
+import { List } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
 import { count } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import type { Load } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { problemOf } from "../data/requests.js";
-import { scanSchedules } from "../data/schedule-survey.js";
-import type { ScheduleScan } from "../data/schedule-survey.js";
-import { useRefusal } from "../parts/actions.js";
-import { Heading, LoadStatus } from "../parts/basics.js";
-import { List } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
+import { scanSchedules } from "../data/schedule-scan.js";
+import type { ScheduleScan } from "../data/schedule-scan.js";
 import { planColumns, RunNow } from "./schedules.js";
 
 const schedulesPerLogMax = 1000;

@@ -10,14 +10,14 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { webClock, webRandom } from "../../client/core/web-system.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { parseJson } from "../../common/text/parse-json.js";
+import { isSecondClick } from "../components/actions.js";
+import { Card, fieldOf, Step } from "../components/basics.js";
 import { linkWith, pathOf } from "../data/address.js";
 import { count, duration } from "../data/format.js";
 import type { Draft } from "../data/job-copy.js";
 import { refresh } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { problemOf, request } from "../data/requests.js";
-import { isSecondClick } from "../parts/actions.js";
-import { Card, fieldOf, Step } from "../parts/basics.js";
 
 const outcomes: Readonly<Record<string, string>> = {
   not_applied: "Nothing was appended.",

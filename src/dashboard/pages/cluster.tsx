@@ -7,6 +7,13 @@ import type { VNode } from "preact";
 import { webClock } from "../../client/core/web-system.js";
 import type { ClusterStatus, MemberStatus } from "../../common/api/cluster-status.js";
 import { memberLabel } from "../../common/api/member-label.js";
+import { Card, Chip, Facts, Heading } from "../components/basics.js";
+import { BucketCard } from "../components/bucket.js";
+import { FindingsCard, useExplanation } from "../components/findings.js";
+import { Plot } from "../components/plot.js";
+import { Table } from "../components/table.js";
+import type { Column } from "../components/table.js";
+import { dashboardOf, healthOf } from "../data/cluster-health.js";
 import { count, duration } from "../data/format.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
@@ -15,13 +22,6 @@ import { visible } from "../data/record-text.js";
 import { serverName } from "../data/requests.js";
 import { latencyOf, percentile, withPoint } from "../data/samples.js";
 import type { Histogram, Point } from "../data/samples.js";
-import { dashboardOf, healthOf } from "../data/verdict.js";
-import { Card, Chip, Facts, Heading } from "../parts/basics.js";
-import { BucketCard } from "../parts/bucket.js";
-import { FindingsCard, useExplanation } from "../parts/findings.js";
-import { Plot } from "../parts/plot.js";
-import { Table } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 import { RatePlot } from "./overview.js";
 
 /** A member with this many entries of lag is marked as behind. */

@@ -9,6 +9,9 @@ import type { LogDescription } from "../../common/api/log-description.js";
 import { removalDefaults } from "../../common/api/removal.js";
 import type { Compaction } from "../../common/api/removal.js";
 import { parseJson } from "../../common/text/parse-json.js";
+import { Action } from "../components/actions.js";
+import { Card, Facts, LoadStatus } from "../components/basics.js";
+import type { Fact } from "../components/basics.js";
 import { linkWith, pathOf } from "../data/address.js";
 import { count, counted, size } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
@@ -17,9 +20,6 @@ import type { Sending } from "../data/requests.js";
 import { sumOf } from "../data/samples.js";
 import { exactDuration } from "../data/settings.js";
 import type { OfTopic } from "../data/topics.js";
-import { Action } from "../parts/actions.js";
-import { Card, Facts, LoadStatus } from "../parts/basics.js";
-import type { Fact } from "../parts/basics.js";
 
 /** The pass over one partition. */
 interface Pass extends Compaction {

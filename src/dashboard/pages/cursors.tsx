@@ -6,18 +6,18 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 
 import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
+import { Action } from "../components/actions.js";
+import { Concerns, fieldOf, Lag, LoadStatus, Time } from "../components/basics.js";
+import { PartitionNotice } from "../components/partition.js";
+import { List } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
-import { readerConcerns } from "../data/attention.js";
-import type { RatedLog } from "../data/attention.js";
+import { readerConcerns } from "../data/concerns.js";
+import type { RatedLog } from "../data/concerns.js";
 import { count } from "../data/format.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
-import { Action } from "../parts/actions.js";
-import { Concerns, fieldOf, Lag, LoadStatus, Time } from "../parts/basics.js";
-import { PartitionNotice } from "../parts/partition.js";
-import { List } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 
 interface InLog {
   readonly log: RatedLog;

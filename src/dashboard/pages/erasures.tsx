@@ -11,7 +11,12 @@ import type { LogDescription } from "../../common/api/log-description.js";
 import { removalDefaults } from "../../common/api/removal.js";
 import type { Erasure, ErasuresPage } from "../../common/api/removal.js";
 import { parseJson } from "../../common/text/parse-json.js";
+import { Action } from "../components/actions.js";
+import { Card, Chip, LoadStatus, Time } from "../components/basics.js";
+import { List } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { pathOf } from "../data/address.js";
+import type { Tone } from "../data/cluster-health.js";
 import { count, counted } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import type { Round } from "../data/poll.js";
@@ -19,11 +24,6 @@ import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
 import { exactDuration } from "../data/settings.js";
 import type { OfTopic } from "../data/topics.js";
-import type { Tone } from "../data/verdict.js";
-import { Action } from "../parts/actions.js";
-import { Card, Chip, LoadStatus, Time } from "../parts/basics.js";
-import { List } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 
 const states: Readonly<Record<Erasure["state"], readonly [tone: Tone, meaning: string]>> = {
   pending: ["warn", "Some member still has the records"],

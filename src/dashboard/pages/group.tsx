@@ -12,16 +12,7 @@ import type {
   GroupReset,
 } from "../../common/api/topics.js";
 import { parseJson } from "../../common/text/parse-json.js";
-import { address, linkTo } from "../data/address.js";
-import { groupConcerns, topicRates } from "../data/attention.js";
-import type { RatedLog } from "../data/attention.js";
-import { count, counted, known, zoneName } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { requestChange } from "../data/requests.js";
-import { sumOf } from "../data/samples.js";
-import { groupPath } from "../data/topics.js";
-import { Action, useRefusal } from "../parts/actions.js";
+import { Action, useRefusal } from "../components/actions.js";
 import {
   Card,
   Concerns,
@@ -32,9 +23,18 @@ import {
   LoadStatus,
   Tabs,
   Time,
-} from "../parts/basics.js";
-import { List, Table } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
+} from "../components/basics.js";
+import { List, Table } from "../components/table.js";
+import type { Column } from "../components/table.js";
+import { address, linkTo } from "../data/address.js";
+import { groupConcerns, topicRates } from "../data/concerns.js";
+import type { RatedLog } from "../data/concerns.js";
+import { count, counted, known, zoneName } from "../data/format.js";
+import { usePoll } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { requestChange } from "../data/requests.js";
+import { sumOf } from "../data/samples.js";
+import { groupPath } from "../data/topics.js";
 import { GroupState } from "./groups.js";
 
 interface OfGroup {

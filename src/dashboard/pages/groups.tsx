@@ -5,16 +5,16 @@
 import type { VNode } from "preact";
 
 import type { GroupSummary } from "../../common/api/topics.js";
+import { Chip, Concerns, Heading, Lag, LoadStatus } from "../components/basics.js";
+import { List } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { linkTo } from "../data/address.js";
-import { groupConcerns, severityOf, topicRates } from "../data/attention.js";
-import type { RatedLog } from "../data/attention.js";
+import { groupConcerns, severityOf, topicRates } from "../data/concerns.js";
+import type { RatedLog } from "../data/concerns.js";
 import { count } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
-import { Chip, Concerns, Heading, Lag, LoadStatus } from "../parts/basics.js";
-import { List } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 
 const topicsShownMax = 5;
 const stateTones = { stable: "good", rebalancing: "warn", empty: "plain" } as const;

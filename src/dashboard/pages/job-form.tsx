@@ -6,13 +6,13 @@ import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
 
 import type { LogDescription } from "../../common/api/log-description.js";
+import { Action } from "../components/actions.js";
+import { wrongInput } from "../components/setting-fields.js";
 import { go, linkTo } from "../data/address.js";
 import { count } from "../data/format.js";
 import { copyOf } from "../data/job-copy.js";
 import { visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
-import { Action } from "../parts/actions.js";
-import { wrongInput } from "../parts/setting-fields.js";
 import { attemptOf, bodyOf, Fields, sendAppend } from "./append.js";
 import type { Attempt } from "./append.js";
 import { jobPath } from "./jobs.js";

@@ -8,13 +8,13 @@ import { isTooNew } from "../../common/api/attempt-times.js";
 import type { JobEvent } from "../../common/api/job-events.js";
 import type { FoundResult } from "../../common/api/job-results.js";
 import type { QueueStatus } from "../../common/api/queues.js";
+import { Card, fieldOf, LoadStatus } from "../components/basics.js";
+import { Whole } from "../components/record.js";
 import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { recordOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
-import { Card, fieldOf, LoadStatus } from "../parts/basics.js";
-import { Whole } from "../parts/record.js";
 
 /** A card with the result. */
 export function JobResult(props: {

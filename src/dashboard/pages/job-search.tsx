@@ -4,6 +4,8 @@
  */
 import type { VNode } from "preact";
 
+import { goToFound } from "../components/actions.js";
+import { fieldOf, Step } from "../components/basics.js";
 import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
 import { errorKinds } from "../data/error-kinds.js";
 import { count, counted, offsetOf } from "../data/format.js";
@@ -12,8 +14,6 @@ import { usePoll } from "../data/poll.js";
 import type { Round } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { Problem, problemOf } from "../data/requests.js";
-import { goToFound } from "../parts/actions.js";
-import { fieldOf, Step } from "../parts/basics.js";
 import { jobPath, listedStates } from "./jobs.js";
 import type { InQueue } from "./jobs.js";
 

@@ -9,6 +9,11 @@ import { errorSummary, jobErrorOf } from "../../common/api/job-error.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import { parseJson } from "../../common/text/parse-json.js";
+import { Action, goToFound } from "../components/actions.js";
+import { Card, LoadStatus, Step, Time } from "../components/basics.js";
+import { Key, Preview } from "../components/record.js";
+import { Table } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count, counted } from "../data/format.js";
 import { lastPageStart } from "../data/last-page.js";
@@ -18,11 +23,6 @@ import type { Round } from "../data/poll.js";
 import { pageOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
-import { Action, goToFound } from "../parts/actions.js";
-import { Card, LoadStatus, Step, Time } from "../parts/basics.js";
-import { Key, Preview } from "../parts/record.js";
-import { Table } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 
 const pageJobs = 25;
 

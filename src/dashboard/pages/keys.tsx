@@ -5,6 +5,10 @@
 import type { VNode } from "preact";
 
 import type { LogDescription } from "../../common/api/log-description.js";
+import { Card, LoadStatus, Step } from "../components/basics.js";
+import { Key, RecordCard } from "../components/record.js";
+import { Table } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { address, go, linkWith, pathOf } from "../data/address.js";
 import type { Parameters } from "../data/address.js";
 import { offsetOf } from "../data/format.js";
@@ -12,10 +16,6 @@ import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { pageOf } from "../data/record-text.js";
 import type { RecordPage, ShownRecord } from "../data/record-text.js";
-import { Card, LoadStatus, Step } from "../parts/basics.js";
-import { Key, RecordCard } from "../parts/record.js";
-import { Table } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 import { recordColumns } from "./records.js";
 
 interface OfLog {

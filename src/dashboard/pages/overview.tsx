@@ -6,20 +6,20 @@ import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 
 import type { CursorDescription } from "../../common/api/log-description.js";
+import { Concerns, Facts, Heading, LoadStatus } from "../components/basics.js";
+import { BucketFindings } from "../components/bucket.js";
+import { Plot } from "../components/plot.js";
+import { List } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { linkTo } from "../data/address.js";
-import { logRows, severityOf } from "../data/attention.js";
-import type { LogRow } from "../data/attention.js";
+import { logRows, severityOf } from "../data/concerns.js";
+import type { LogRow } from "../data/concerns.js";
 import { count, counted, known, recordCount, recordsTitle, short, size } from "../data/format.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
-import { Concerns, Facts, Heading, LoadStatus } from "../parts/basics.js";
-import { BucketFindings } from "../parts/bucket.js";
-import { Plot } from "../parts/plot.js";
-import { List } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 import { CreateLog } from "./log-settings.js";
 import { useQueues } from "./queues.js";
 

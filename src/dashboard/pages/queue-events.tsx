@@ -6,6 +6,10 @@ import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 
 import type { QueueStatus } from "../../common/api/queues.js";
+import { Action } from "../components/actions.js";
+import { LoadStatus } from "../components/basics.js";
+import { Plot } from "../components/plot.js";
+import { nameIn } from "../components/setting-fields.js";
 import { address, linkWith, pathOf } from "../data/address.js";
 import { count, duration, short, zonedTime } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
@@ -20,10 +24,6 @@ import {
 } from "../data/requests.js";
 import { cachedEventsMax, readEvents, trendsOf } from "../data/trends.js";
 import type { Events } from "../data/trends.js";
-import { Action } from "../parts/actions.js";
-import { LoadStatus } from "../parts/basics.js";
-import { Plot } from "../parts/plot.js";
-import { nameIn } from "../parts/setting-fields.js";
 import type { InQueue } from "./jobs.js";
 
 const periods = {

@@ -9,14 +9,14 @@ import { partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { newerQueueDefaults, queueDefaults } from "../../common/api/queue-settings.js";
 import type { QueueStatus } from "../../common/api/queues.js";
+import { Action, useRefusal } from "../components/actions.js";
+import { Card, Facts, fieldOf } from "../components/basics.js";
+import { changesIn, NameField, nameIn, SettingFields } from "../components/setting-fields.js";
 import { go, linkTo, pathOf } from "../data/address.js";
 import { count, counted, duration } from "../data/format.js";
 import { visible } from "../data/record-text.js";
 import { requestChange, requestCreation } from "../data/requests.js";
 import { queueFields } from "../data/settings.js";
-import { Action, useRefusal } from "../parts/actions.js";
-import { Card, Facts, fieldOf } from "../parts/basics.js";
-import { changesIn, NameField, nameIn, SettingFields } from "../parts/setting-fields.js";
 import { TurnOffEvents } from "./queue-events.js";
 
 const suggestionsMax = 20;

@@ -7,16 +7,16 @@ import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { LogDescription } from "../../common/api/log-description.js";
 import { atMost } from "../../common/api/record-count.js";
+import { Card, Chip, fieldOf, LiveRegion, LoadStatus, Step, Time } from "../components/basics.js";
+import { Key, Preview, RecordCard } from "../components/record.js";
+import { Table } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { address, go, linkTo, linkWith } from "../data/address.js";
 import { count, counted, offsetOf, zoneName } from "../data/format.js";
 import { newestRecords, pageFrom } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { RecordPage, ShownRecord } from "../data/record-text.js";
 import { visible } from "../data/record-text.js";
-import { Card, Chip, fieldOf, LiveRegion, LoadStatus, Step, Time } from "../parts/basics.js";
-import { Key, Preview, RecordCard } from "../parts/record.js";
-import { Table } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 
 /** The columns of a table of records. An offset opens its record's card. */
 export const recordColumns: readonly Column<ShownRecord>[] = [

@@ -4,10 +4,10 @@
  */
 import type { VNode } from "preact";
 
+import { useRefusal } from "../components/actions.js";
+import { LoadStatus } from "../components/basics.js";
+import { Findings } from "../components/findings.js";
 import { useTopic } from "../data/topics.js";
-import { useRefusal } from "../parts/actions.js";
-import { LoadStatus } from "../parts/basics.js";
-import { Findings } from "../parts/findings.js";
 import { CompactionCard } from "./compaction.js";
 import { Erasures } from "./erasures.js";
 

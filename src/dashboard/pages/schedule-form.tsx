@@ -14,21 +14,21 @@ import type {
   SchedulesPage,
 } from "../../common/api/schedules.js";
 import { parseJson } from "../../common/text/parse-json.js";
-import { pathOf } from "../data/address.js";
-import { fullTime, zoneName } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { request, requestChange, unsent } from "../data/requests.js";
-import { intervalFields } from "../data/settings.js";
-import { Action } from "../parts/actions.js";
-import { fieldOf, LoadStatus } from "../parts/basics.js";
+import { Action } from "../components/actions.js";
+import { fieldOf, LoadStatus } from "../components/basics.js";
 import {
   changesIn,
   NameField,
   nameIn,
   SettingFields,
   wrongInput,
-} from "../parts/setting-fields.js";
+} from "../components/setting-fields.js";
+import { pathOf } from "../data/address.js";
+import { fullTime, zoneName } from "../data/format.js";
+import { usePoll } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { request, requestChange, unsent } from "../data/requests.js";
+import { intervalFields } from "../data/settings.js";
 
 const typed = { spellcheck: false, autocapitalize: "off" } as const;
 const noContent: ScheduleContent = { message: btoa("{}"), json: true, headers: {} };

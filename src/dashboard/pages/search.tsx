@@ -8,6 +8,10 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { webClock } from "../../client/core/web-system.js";
 import { partitionOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
+import { Card, fieldOf, LiveRegion, Time } from "../components/basics.js";
+import { Key, Preview, RecordCard } from "../components/record.js";
+import { paged, Table } from "../components/table.js";
+import type { Column } from "../components/table.js";
 import { address, go, linkTo, linkWith } from "../data/address.js";
 import { count, counted, fullTime, offsetOf, zoneName } from "../data/format.js";
 import { recordsPath } from "../data/logs.js";
@@ -16,10 +20,6 @@ import { problemOf, request } from "../data/requests.js";
 import type { Problem } from "../data/requests.js";
 import { RecordSearch } from "../data/search.js";
 import type { Criteria, Match } from "../data/search.js";
-import { Card, fieldOf, LiveRegion, Time } from "../parts/basics.js";
-import { Key, Preview, RecordCard } from "../parts/record.js";
-import { paged, Table } from "../parts/table.js";
-import type { Column } from "../parts/table.js";
 
 interface InLogs {
   /** One log, or all partitions of a topic. */

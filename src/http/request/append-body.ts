@@ -4,8 +4,8 @@
  * Invariant: the size of the encoded records is checked before they are built. They can be far
  * larger than the body, because each record of a batch gets a copy of the batch's headers.
  */
-import { conditionsIn } from "../../common/api/append-terms.js";
-import type { Conditions } from "../../common/api/append-terms.js";
+import { conditionsIn } from "../../common/api/append-batching.js";
+import type { Conditions } from "../../common/api/append-batching.js";
 import {
   hasRules,
   headersOfRules,

@@ -5,10 +5,10 @@
  * and to those in `openToKeys`.
  */
 import { ProglogError } from "../../common/errors.js";
-import { defaultLogName } from "../../machine/log-table.js";
 import { basicPasswordOf, bearerOf } from "../../security/access.js";
 import type { Right } from "../../security/access.js";
-import type { Permissions } from "../../security/pass.js";
+import type { Permissions } from "../../security/permissions.js";
+import { defaultLogName } from "../../state-machine/log-table.js";
 import type { Exchange } from "../exchange.js";
 import { invalid } from "./json-body.js";
 
@@ -26,7 +26,7 @@ export interface GuardedRoute {
   readonly isProbe?: true;
   /**
    * True if the route accepts `access_token`, and itself enforces a token's limit to some keys
-   * (own-keys.ts).
+   * (key-access.ts).
    */
   readonly readsRecords?: true;
 }

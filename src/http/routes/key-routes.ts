@@ -12,7 +12,7 @@ import type { Steps } from "../../common/work-budget.js";
 import type { ReadOptions } from "../../service/api.js";
 import type { Exchange } from "../exchange.js";
 import { integer, logId, pageOf, query, text } from "../openapi/description.js";
-import { checkOwnRange } from "../request/own-keys.js";
+import { checkOwnRange } from "../request/key-access.js";
 import { tokenParameter } from "../request/query-token.js";
 import { isLarge, joinInSteps, recordJson, recordJsonInSteps } from "../response/representation.js";
 import { jsonRoute } from "./json-route.js";

@@ -19,7 +19,7 @@ import type { Exchange } from "../exchange.js";
 import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
 import { preferredType } from "../request/accept.js";
 import { invalid } from "../request/json-body.js";
-import { checkOwnQuery, checkOwnRecord, ownPage } from "../request/own-keys.js";
+import { checkOwnQuery, checkOwnRecord, ownPage } from "../request/key-access.js";
 import { tokenParameter } from "../request/query-token.js";
 import { Query } from "../request/query.js";
 import {

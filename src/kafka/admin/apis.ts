@@ -4,7 +4,6 @@
  */
 import type { Api } from "../api.js";
 import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.js";
-import { unsupportedApis } from "./left-out.js";
 import { describeLogDirsApi, metadataApis } from "./metadata.js";
 import type { AdminParts } from "./parts.js";
 import {
@@ -13,6 +12,7 @@ import {
   deleteRecordsApi,
   deleteTopicsApi,
 } from "./topics.js";
+import { unsupportedApis } from "./unsupported.js";
 
 export function adminApis(parts: AdminParts): readonly Api[] {
   const others = [

@@ -9,7 +9,7 @@ import type { Clock, Timer } from "../../common/clock.js";
 import { isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService } from "../../service/api.js";
-import { ColdReadPermits } from "../../service/records/read-places.js";
+import { ColdReadPermits } from "../../service/records/read-permits.js";
 import { batchesFrom } from "./partitions.js";
 
 /** What a fetch wants of a partition. */

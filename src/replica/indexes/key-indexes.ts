@@ -18,7 +18,7 @@ import { KeyIndex } from "../../storage/keys/key-index.js";
 import { OpenRuns } from "../../storage/keys/key-run.js";
 import type { KeyWidth } from "../../storage/keys/key-width.js";
 import type { Background, Task } from "../background.js";
-import { FallbackKeyIndexes } from "./later-keys.js";
+import { FallbackKeyIndexes } from "./fallback-key-indexes.js";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;

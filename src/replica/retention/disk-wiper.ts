@@ -10,8 +10,8 @@
  */
 import { unlessAborted } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
-import { eventLogsIn } from "../../machine/queues/events.js";
 import type { RaftStatus } from "../../raft/index.js";
+import { eventLogsIn } from "../../state-machine/queues/events.js";
 import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
 import { asideDirectory } from "../../storage/damage.js";
 import type { Task } from "../background.js";

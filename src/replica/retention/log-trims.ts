@@ -13,7 +13,7 @@
  * are. So records are also deleted once this node has had them for the retention time.
  */
 import type { Clock } from "../../common/clock.js";
-import type { LogTrim } from "../../machine/log-table.js";
+import type { LogTrim } from "../../state-machine/log-table.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { DamageError } from "../../storage/damage.js";
 

@@ -3,8 +3,8 @@
  * and proposes entries that trim the logs. So every node deletes the same records at the same
  * entry (ADR-0017).
  */
-import type { LogTrim } from "../../machine/log-table.js";
 import type { Logger } from "../../observability/logger.js";
+import type { LogTrim } from "../../state-machine/log-table.js";
 import type { Background } from "../background.js";
 import type { Replica } from "../replica.js";
 import type { Kept, LogTrims, RetentionLimits } from "./log-trims.js";

@@ -15,12 +15,12 @@ import { DamageError } from "../../storage/damage.js";
 import { UsageError } from "../../common/usage-error.js";
 import { asDamage, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { ForkSearch, isForeignBase, isInFork } from "./histories.js";
-import type { Fork, Writers } from "./histories.js";
-import { journalOf } from "./journal-reading.js";
+import { ForkSearch, isForeignBase, isInFork } from "./forks.js";
+import type { Fork, Writers } from "./forks.js";
+import { journalOf } from "./journal-reader.js";
 import { historyPrefixOf } from "./lineage.js";
 import type { HistoryPrefix } from "./lineage.js";
-import { prefetch } from "./work-ahead.js";
+import { prefetch } from "./prefetch.js";
 
 /** The backup can't give the state at the wanted time. The message says which time it can give. */
 export class UnreachableTime extends Error {

@@ -7,9 +7,9 @@
  * The cluster may be alive, and delete or add objects meanwhile. So something counts as missing
  * only if a second look doesn't find it either, and the base that needs it is still there.
  */
-import type { CleaningChange } from "../../machine/cleaning-table.js";
-import { decodeCommand } from "../../machine/command.js";
 import type { Entry } from "../../raft/index.js";
+import type { CleaningChange } from "../../state-machine/cleaning-table.js";
+import { decodeCommand } from "../../state-machine/command.js";
 import {
   baseName,
   basePartOf,
@@ -29,13 +29,13 @@ import { catalogOf, openBase } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { asDamage, checkedBytesMax, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { foreignMarkerOf, foreignMarkerText, forkAt, forkText } from "./histories.js";
-import { entriesIn, stampOf } from "./journal-reading.js";
-import type { JournalObject } from "./journal-reading.js";
+import { foreignMarkerOf, foreignMarkerText, forkAt, forkText } from "./forks.js";
+import { entriesIn, stampOf } from "./journal-reader.js";
+import type { JournalObject } from "./journal-reader.js";
 import { hasForeignEntries, Lineage } from "./lineage.js";
 import type { HistoryPrefix } from "./lineage.js";
+import { prefetch } from "./prefetch.js";
 import { downloadSegment, isStored } from "./segment-objects.js";
-import { prefetch } from "./work-ahead.js";
 
 /** The fault of a cluster that has neither a base nor a journal. */
 export const noBackup = "there is no backup, so the check can't tell whether segments are missing";

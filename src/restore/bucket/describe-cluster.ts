@@ -14,9 +14,9 @@ import { catalogOf, clustersIn, newestStateOf } from "./backup-catalog.js";
 import type { Catalog } from "./backup-catalog.js";
 import { asDamage, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { isInFork } from "./histories.js";
-import type { Fork } from "./histories.js";
-import { entriesIn, stampOf } from "./journal-reading.js";
+import { isInFork } from "./forks.js";
+import type { Fork } from "./forks.js";
+import { entriesIn, stampOf } from "./journal-reader.js";
 import { segmentStemOf } from "./segment-objects.js";
 
 /** Every time in it can be restored. */

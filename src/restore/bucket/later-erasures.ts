@@ -10,19 +10,19 @@
  */
 import { present } from "../../common/assert.js";
 import { cutOut, isHole } from "../../common/record.js";
-import { decodeConditions, decodeParts } from "../../machine/command.js";
 import type { Entry } from "../../raft/index.js";
+import { decodeConditions, decodeParts } from "../../state-machine/command.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
-import { batchesIn } from "../../storage/commit-log/survivors.js";
+import { batchesIn } from "../../storage/commit-log/compacted-frames.js";
 import { DamageError } from "../../storage/damage.js";
 import { frameBytesOf, hasRecords, readHeader } from "../../storage/frame.js";
 import { openBase } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls } from "./bucket-calls.js";
-import type { Hole, JournalPiece } from "./journal-reading.js";
 import type { LaterErasure, Replay } from "../replay.js";
+import type { Hole, JournalPiece } from "./journal-reader.js";
 import { downloadSegment, isStored, ownersOf } from "./segment-objects.js";
 
 export interface RepeatedErasures {

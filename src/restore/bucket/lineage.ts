@@ -10,7 +10,7 @@ import { historyOf, markOf, originOfMark, parentOf } from "../../storage/bucket/
 import type { History } from "../../storage/bucket/writers.js";
 import type { Checkpoint, WriterRow } from "../../storage/checkpoint/checkpoint.js";
 import { bucketChangesIn } from "../replay.js";
-import type { JournalObject } from "./journal-reading.js";
+import type { JournalObject } from "./journal-reader.js";
 
 /** A history, as far as one of its entries. */
 export interface HistoryPrefix extends History {

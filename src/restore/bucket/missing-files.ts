@@ -8,10 +8,10 @@ import { holeOf } from "../../common/holes.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { withSegments } from "../../storage/bucket/bucket-state.js";
+import { CompactedFrames } from "../../storage/commit-log/compacted-frames.js";
 import { bytesIn, generationOf, logDirectory } from "../../storage/commit-log/segment.js";
 import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { CompactedFrames } from "../../storage/commit-log/survivors.js";
 import { DamageError } from "../../storage/damage.js";
 import { DiskError, removeIfThere, syncFile, writeAll } from "../../storage/disk/disk.js";
 import type { Disk } from "../../storage/disk/disk.js";
@@ -19,9 +19,9 @@ import { Replay } from "../replay.js";
 import type { ReplayParts } from "../replay.js";
 import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls } from "./bucket-calls.js";
+import { prefetch } from "./prefetch.js";
 import { downloadSegment, isStored } from "./segment-objects.js";
 import type { Owners } from "./segment-objects.js";
-import { prefetch } from "./work-ahead.js";
 
 /** A segment of which the bucket has no good object. */
 export interface LostSegment {

@@ -1,10 +1,10 @@
 /**
  * Creates the data directory of a new cluster of one node from the backup in a bucket: from a base,
- * and the entries of the journal after it (founding.ts).
+ * and the entries of the journal after it (bootstrap.ts).
  *
  * Invariants:
  * - The result is the whole cluster at one entry, plus a tombstone for each later erasure.
- * - It never joins two histories (histories.ts).
+ * - It never joins two histories (forks.ts).
  * - It never ends earlier than was asked for, unless the backup itself ends there.
  * - The new cluster has its own copies of the objects that it needs, because the original may be
  *   alive and delete them. Nothing is written or deleted outside the new cluster's id.
@@ -18,17 +18,17 @@ import { isEvicted } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import { badEntryPage, badEntryText, EntryError } from "../../storage/entry-error.js";
-import { bootstrapCluster, bootstrapState, whileLocked } from "../founding.js";
-import type { BootstrapParts, RestoredIds } from "../founding.js";
-import { replacing } from "../new-numbers.js";
-import type { RestoreSpace } from "../restore-room.js";
+import { replacing } from "../advance-counters.js";
+import { bootstrapCluster, bootstrapState, whileLocked } from "../bootstrap.js";
+import type { BootstrapParts, RestoredIds } from "../bootstrap.js";
+import type { RestoreSpace } from "../restore-space.js";
 import { catalogOf, chooseCluster, timeText, UnreachableTime } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { BucketCalls } from "./bucket-calls.js";
 import type { BucketCallsParts } from "./bucket-calls.js";
 import { forgetCluster } from "./forget-cluster.js";
-import { foreignMarkerOf, foreignMarkerText, forkText, isInFork } from "./histories.js";
-import type { ForeignMarker, Fork } from "./histories.js";
+import { foreignMarkerOf, foreignMarkerText, forkText, isInFork } from "./forks.js";
+import type { ForeignMarker, Fork } from "./forks.js";
 import type { HistoryPrefix } from "./lineage.js";
 import { replaceWithHoles } from "./missing-files.js";
 import type { JournalSource, Reached, RestoreTarget } from "./replay-journal.js";

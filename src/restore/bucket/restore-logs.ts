@@ -18,7 +18,7 @@ import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import { Replay } from "../replay.js";
-import type { RestoreSpace } from "../restore-room.js";
+import type { RestoreSpace } from "../restore-space.js";
 import { writeCluster } from "../restore-writing.js";
 import { openBase, UnreachableTime } from "./backup-catalog.js";
 import type { Base } from "./backup-catalog.js";
@@ -27,10 +27,10 @@ import { historyPrefixOf, Lineage } from "./lineage.js";
 import type { HistoryPrefix } from "./lineage.js";
 import { downloadMissing, setAside, sparesDirectory } from "./missing-files.js";
 import type { LostSegment } from "./missing-files.js";
+import { prefetch } from "./prefetch.js";
 import { replayJournal } from "./replay-journal.js";
 import type { JournalSource, Reached } from "./replay-journal.js";
 import { downloadSegment, isStored, ownersOf } from "./segment-objects.js";
-import { prefetch } from "./work-ahead.js";
 
 interface Source extends JournalSource {
   readonly disk: Disk;

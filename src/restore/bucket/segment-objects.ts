@@ -14,7 +14,7 @@ import { DamageError } from "../../storage/damage.js";
 import type { StoredBytes } from "../../storage/commit-log/segment-bytes.js";
 import { asDamage, checkedBytesMax, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { prefetch } from "./work-ahead.js";
+import { prefetch } from "./prefetch.js";
 
 /** The cluster that is restored, and then those whose objects it may not have copied yet. */
 export type Owners = readonly [own: string, ...sources: string[]];

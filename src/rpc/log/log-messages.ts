@@ -3,7 +3,7 @@
  *
  * wire/records.ts converts the records in them.
  */
-import { conditionsIn } from "../../common/api/append-terms.js";
+import { conditionsIn } from "../../common/api/append-batching.js";
 import { checkDetails } from "../../common/api/whole-record.js";
 import { ProglogError } from "../../common/errors.js";
 import {

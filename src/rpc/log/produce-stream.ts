@@ -2,7 +2,7 @@
  * Serves ProduceStream: one record per message, answered in the order of the requests.
  *
  * Requests are pipelined. Those that arrive in the same turn of the event loop are appended
- * together, if the rule in common/api/append-terms.ts allows it.
+ * together, if the rule in common/api/append-batching.ts allows it.
  *
  * Invariants: answers are sent in the order of the requests. The stream ends with the first error,
  * once all earlier requests are answered, and nothing that arrives after a refused request is
@@ -11,7 +11,7 @@
  */
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 
-import { canJoin, perMessageMax } from "../../common/api/append-terms.js";
+import { canJoin, perMessageMax } from "../../common/api/append-batching.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { ProduceRequest, ProduceResponse } from "../../gen/log/v1/log.js";
@@ -31,7 +31,7 @@ import {
   tooFewCopiesFrom,
 } from "./log-messages.js";
 import type { SingleAppend } from "./log-messages.js";
-import { StreamBackpressure } from "./stream-ledger.js";
+import { StreamBackpressure } from "./stream-backpressure.js";
 
 export type ProduceStreamCall = ServerDuplexStream<Decoded<ProduceRequest>, ProduceResponse>;
 

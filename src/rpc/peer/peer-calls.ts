@@ -32,9 +32,9 @@ import type {
 } from "../../service/api.js";
 import type { PeerCalls, PeerRequestOptions } from "../../service/peer-calls.js";
 import { formatAddress, parseAddress, requireAddress } from "../../wire/addresses.js";
+import type { RpcCallOptions } from "../../wire/call-options.js";
 import { credentialsWith } from "../../wire/credentials.js";
-import { messageBytesMaxDefault } from "../../wire/held-channel.js";
-import type { RpcCallOptions } from "../../wire/call-terms.js";
+import { messageBytesMaxDefault } from "../../wire/managed-channel.js";
 import { NodeConnection } from "../../wire/node-connection.js";
 import type { ConnectionParts, UnaryMethod } from "../../wire/node-connection.js";
 import {

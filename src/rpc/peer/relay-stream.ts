@@ -2,7 +2,7 @@
  * Relays a node's appends to the leader over one ProduceBatch stream.
  *
  * A unary call costs ten times as much as a message in a stream. Appends of the same turn of the
- * event loop go into one message, if the rule in common/api/append-terms.ts allows it, and each
+ * event loop go into one message, if the rule in common/api/append-batching.ts allows it, and each
  * append gets its own offsets back. No message is written before the leader has accepted the
  * stream, or while the connection's buffer is full.
  *
@@ -21,13 +21,13 @@ import {
   conditionsIn,
   perMessageMax,
   textBytesOf,
-} from "../../common/api/append-terms.js";
+} from "../../common/api/append-batching.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { countRecords } from "../../common/record.js";
 import { tracesMax } from "../../common/traceparent.js";
-import { producerIdBytesMax } from "../../machine/command.js";
 import type { AppendAnswer, AppendRequest } from "../../service/api.js";
+import { producerIdBytesMax } from "../../state-machine/command.js";
 import { withoutRefusal } from "../../wire/call-errors.js";
 import { fromProduceError } from "../../wire/described-error.js";
 import type { BatchRequest, BatchResponse } from "../../wire/log-codec.js";

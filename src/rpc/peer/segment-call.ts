@@ -8,13 +8,13 @@ import type { Metadata, ServiceError } from "@grpc/grpc-js";
 
 import type { Clock, Timer } from "../../common/clock.js";
 import { isErrorCode, ProglogError } from "../../common/errors.js";
-import { setIdleTimer } from "../../common/silence.js";
+import { setIdleTimer } from "../../common/idle-timeout.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
 import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.js";
 import type { Peer } from "../../replica/transport.js";
 import { requireAddress } from "../../wire/addresses.js";
 import type { Address } from "../../wire/addresses.js";
-import type { ManagedChannel } from "../../wire/held-channel.js";
+import type { ManagedChannel } from "../../wire/managed-channel.js";
 
 /** The trailer with the code of a ProglogError. */
 export const errorCodeKey = "proglog-code";

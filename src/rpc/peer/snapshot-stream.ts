@@ -8,7 +8,7 @@
 import type { ClientReadableStream, ServerWritableStream, ServiceError } from "@grpc/grpc-js";
 
 import { ProglogError } from "../../common/errors.js";
-import { setIdleTimer } from "../../common/silence.js";
+import { setIdleTimer } from "../../common/idle-timeout.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
 import type { FetchSnapshotRequest, FetchSnapshotResponse } from "../../gen/raft/v1/raft.js";
 import { dial, peerError } from "./segment-call.js";

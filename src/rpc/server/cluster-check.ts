@@ -6,7 +6,7 @@
 import type { Metadata } from "@grpc/grpc-js";
 
 import type { NodeIdentity } from "../../service/api.js";
-import { checkClusterId } from "../../service/cluster/meant-cluster.js";
+import { checkClusterId } from "../../service/cluster/cluster-id-check.js";
 import { clusterIdKey } from "../../wire/node-connection.js";
 
 /** @throws the errors of `checkClusterId`. */

@@ -14,9 +14,9 @@ import type { ChannelOptions, Server } from "@grpc/grpc-js";
 
 import type { Clock } from "../../common/clock.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
-import { messageLimits, windowBytes } from "../../wire/held-channel.js";
-import type { ChannelLimits } from "../../wire/held-channel.js";
 import { watchSession } from "../../wire/link/session-link.js";
+import { messageLimits, windowBytes } from "../../wire/managed-channel.js";
+import type { ChannelLimits } from "../../wire/managed-channel.js";
 import { addHttp2Options, listenersOf } from "./grpc-internals.js";
 
 /** Options for a node's gRPC server. */

@@ -11,14 +11,14 @@
 import { BucketError, KeptObjects } from "../../storage/bucket/bucket.js";
 import { journalRangeOf } from "../../storage/bucket/objects.js";
 import { markOf } from "../../storage/bucket/writers.js";
-import { Deadlines } from "../cleaning/dates.js";
+import { Deadlines } from "../cleaning/deadlines.js";
 import { oldestNeeded } from "./bases.js";
 import type { Journal } from "./journal.js";
 import { lostButInBackup, mayBeInBackup } from "./last-copies.js";
-import { orphanStatusOf } from "./leftovers.js";
-import type { OrphanStatus } from "./leftovers.js";
-import { floorOf, scanBucket, storedSegments } from "./survey.js";
-import type { BucketScan, BucketScanParts } from "./survey.js";
+import { orphanStatusOf } from "./orphaned-objects.js";
+import type { OrphanStatus } from "./orphaned-objects.js";
+import { floorOf, scanBucket, storedSegments } from "./scan.js";
+import type { BucketScan, BucketScanParts } from "./scan.js";
 import { change, keepMsOf, stateOf } from "./term.js";
 import { interimVersions } from "./versions.js";
 

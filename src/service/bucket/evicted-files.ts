@@ -15,7 +15,7 @@ import type { StoredRef } from "../../storage/commit-log/eviction/remote-segment
 import { isEvicted, logDirectory, segmentOfFile } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
-import { RoundRobin } from "./turns.js";
+import { RoundRobin } from "./round-robin.js";
 
 export interface EvictedFilesParts {
   readonly replica: Pick<Replica, "logs" | "checkpoint">;

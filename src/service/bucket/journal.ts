@@ -3,8 +3,8 @@
  *
  * Invariants: one object is under way at a time, so the journal never has a hole at its end. It has
  * only entries that were committed while this node led. Objects that overlap have the same entries.
- * Asserted in `#upload`. Tested in `test/unit/service/bucket/bad-days.test.ts`: "a directory that
- * was rolled back is noticed, even if it has outrun the journal".
+ * Asserted in `#upload`. Tested in `test/unit/service/bucket/operational-faults.test.ts`: "a
+ * directory that was rolled back is noticed, even if it has outrun the journal".
  */
 import { assert } from "../../common/assert.js";
 import { sleep } from "../../common/clock.js";
@@ -24,10 +24,10 @@ import {
 import type { JournalRange } from "../../storage/bucket/objects.js";
 import { DamageError } from "../../storage/damage.js";
 import { readHeader } from "../../storage/frame.js";
-import type { NamedObject } from "./bucket-access.js";
+import type { NamedObject } from "./bucket-client.js";
 import { change, keepMsOf, pause, stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
-import { readRange } from "./verifying.js";
+import { readRange } from "./verify-object.js";
 
 export interface JournalParts extends TermParts {
   readonly intervalMs: number;

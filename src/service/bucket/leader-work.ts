@@ -2,7 +2,8 @@
  * All that a leader does with the bucket in one term (ADR-0054). The bucket has three kinds of
  * objects: sealed segments, the journal (the committed entries), and bases (checkpoints with the
  * records that have no object yet). A restore takes a base, and replays the journal after it.
- * Entries record the results, so the next leader goes on from there (machine/bucket-table.ts).
+ * Entries record the results, so the next leader goes on from there
+ * (state-machine/bucket-table.ts).
  *
  * First, the leader records the bucket's address, and finds the journal's end. Then one task
  * uploads the journal (journal.ts). Another works in rounds, so that these steps can't race:
@@ -13,10 +14,10 @@
  * 3. Give up the bases that `--backup-keep-ms` doesn't need any more (deletion.ts).
  * 4. If a sweep is due, list all objects, and delete those that no log and no restore needs. The
  *    object of a trimmed or rewritten segment is "retired" until then.
- * 5. After a recovery, copy the objects of the former cluster (inheritance.ts).
+ * 5. After a recovery, copy the objects of the former cluster (inherited-objects.ts).
  *
  * Three more tasks only read (ADR-0060). They collect the members' reports, verify objects in doubt
- * (healing.ts), and slowly read the whole backup back (read-back.ts).
+ * (object-repair.ts), and slowly read the whole backup back (read-back.ts).
  *
  * If another history's journal is ahead, the cluster is "forked". The leader then uploads only its
  * markers (markers.ts), and checks again until an operator has deleted those objects (ADR-0076).
@@ -37,24 +38,24 @@ import { isForked } from "../../storage/bucket/bucket-state.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
 import type { PeerCalls } from "../peer-calls.js";
+import { BackupRetention } from "./backup-retention.js";
 import { basePeriodMs, keptAfterClockJump, lacksBase, sealLarge, takeBase } from "./bases.js";
 import type { BasesParts } from "./bases.js";
 import { bucketTask } from "./bucket-task.js";
 import { Deletion } from "./deletion.js";
 import type { CheckFacts, RetentionFacts } from "./facts.js";
-import { ObjectRepair } from "./healing.js";
-import { InheritedObjects } from "./inheritance.js";
+import { ForeignObjects } from "./foreign-objects.js";
+import { InheritedObjects } from "./inherited-objects.js";
 import { Journal } from "./journal.js";
 import type { JournalParts } from "./journal.js";
-import { BackupRetention } from "./keeping.js";
 import { lostButInBackup } from "./last-copies.js";
 import { Markers } from "./markers.js";
 import { Notes } from "./notes.js";
+import { ObjectRepair } from "./object-repair.js";
 import { Offloading } from "./offloading.js";
 import { ReadBack } from "./read-back.js";
-import { ForeignObjects } from "./strangers.js";
-import { scanBucket } from "./survey.js";
-import type { BucketScan } from "./survey.js";
+import { scanBucket } from "./scan.js";
+import type { BucketScan } from "./scan.js";
 import { change, keepMsOf, stateOf } from "./term.js";
 
 export interface LeaderWorkParts extends Omit<JournalParts, "notes" | "stalls"> {

@@ -26,7 +26,7 @@ import type { CompressBlock } from "../../storage/commit-log/compressed-file.js"
 import { bytesIn } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import type { PeerCalls } from "../peer-calls.js";
-import { BucketClient } from "./bucket-access.js";
+import { BucketClient } from "./bucket-client.js";
 import { bucketTask } from "./bucket-task.js";
 import { EvictedFiles } from "./evicted-files.js";
 import type { BucketFacts } from "./facts.js";

@@ -19,12 +19,12 @@ import type { StoredSegment } from "../../storage/commit-log/segment-ref.js";
 import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { keyWidthOf } from "../../storage/keys/key-width.js";
-import { Deadlines } from "../cleaning/dates.js";
+import { Deadlines } from "../cleaning/deadlines.js";
+import { RoundRobin } from "./round-robin.js";
 import { change, pause } from "./term.js";
 import type { TermParts } from "./term.js";
-import { RoundRobin } from "./turns.js";
-import { verify } from "./verifying.js";
-import type { Verdict } from "./verifying.js";
+import { verify } from "./verify-object.js";
+import type { Verdict } from "./verify-object.js";
 
 export interface OffloadingParts extends TermParts {
   readonly rateLimit: RateLimit;

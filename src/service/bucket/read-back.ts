@@ -14,14 +14,14 @@ import type { ReadBackRow } from "../../storage/checkpoint/checkpoint.js";
 import { bytesIn } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import { lacksBase } from "./bases.js";
-import type { NamedObject } from "./bucket-access.js";
-import type { ObjectRepair } from "./healing.js";
-import { floorOf, storedSegments } from "./survey.js";
-import type { BucketScan } from "./survey.js";
+import type { NamedObject } from "./bucket-client.js";
+import type { ObjectRepair } from "./object-repair.js";
+import { floorOf, storedSegments } from "./scan.js";
+import type { BucketScan } from "./scan.js";
 import { stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
-import { readRange, verify } from "./verifying.js";
-import type { Verdict } from "./verifying.js";
+import { readRange, verify } from "./verify-object.js";
+import type { Verdict } from "./verify-object.js";
 
 export interface ReadBackParts extends TermParts {
   readonly healing: Pick<ObjectRepair, "judge" | "lost" | "noteRetiredLosses">;

@@ -5,11 +5,11 @@
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
-import type { BucketChange } from "../../machine/bucket-table.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Replica } from "../../replica/replica.js";
+import type { BucketChange } from "../../state-machine/bucket-table.js";
 import type { BucketState } from "../../storage/checkpoint/checkpoint.js";
-import type { BucketClient } from "./bucket-access.js";
+import type { BucketClient } from "./bucket-client.js";
 import type { BucketLimits } from "./limits.js";
 import type { Notes } from "./notes.js";
 
@@ -24,7 +24,7 @@ export interface TermParts {
   /** Aborts when the term ends, or the node stops. */
   readonly signal: AbortSignal;
   readonly notes: Notes;
-  /** Since when each read of a range has timed out or found the store busy (verifying.ts). */
+  /** Since when each read of a range has timed out or found the store busy (verify-object.ts). */
   readonly stalls: Map<string, number>;
   /** This node's `--backup-keep-ms`. */
   readonly ownKeepMs: number;

@@ -13,7 +13,7 @@ import type { Origin, WriterMark } from "../../storage/bucket/writers.js";
 import { CheckpointReader } from "../../storage/checkpoint/checkpoint-text.js";
 import { DamageError, NewerFormatError } from "../../storage/damage.js";
 import type { TermParts } from "./term.js";
-import { readRange } from "./verifying.js";
+import { readRange } from "./verify-object.js";
 
 /** Those of these objects whose base another history wrote. @throws BucketError */
 export async function inForeignBases(

@@ -20,7 +20,7 @@ import { requireKeys } from "../records/key-guard.js";
 import { invalid, isOffset } from "../records/log-handle.js";
 import { waitForCall } from "../waiting.js";
 import { bytesBetween, Compactor } from "./compactor.js";
-import { Deadlines } from "./dates.js";
+import { Deadlines } from "./deadlines.js";
 import { Eraser } from "./eraser.js";
 import { cursorsBefore, describeErasures, erasingFacts } from "./erasure-states.js";
 import type { ErasingFacts, LeaderView } from "./erasure-states.js";

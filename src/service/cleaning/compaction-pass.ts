@@ -21,13 +21,13 @@ import {
   valuePosition,
 } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import type { RemovalSettings } from "../../machine/cleaning-table.js";
 import type { Replica } from "../../replica/replica.js";
+import type { RemovalSettings } from "../../state-machine/cleaning-table.js";
 import type { CompactionRow } from "../../storage/checkpoint/rows.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
-import type { Deadlines } from "./dates.js";
+import type { Deadlines } from "./deadlines.js";
 import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
-import { OffsetBitmap } from "./offset-marks.js";
+import { OffsetBitmap } from "./offset-bitmap.js";
 import { SettingsChanged } from "./rewriter.js";
 import type { Rewriter, Verdict } from "./rewriter.js";
 

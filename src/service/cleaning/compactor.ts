@@ -11,7 +11,8 @@
  * 3. It then reads the segments, oldest first. A record goes if its key has a newer offset. The
  *    active segment is sealed first, and small segments are merged (rewriter.ts).
  * 4. A `rewrite` entry lists the offsets that a segment loses. Every member writes the same new
- *    segment from its own copy (machine/cleaning-table.ts). The other records keep their offsets.
+ *    segment from its own copy (state-machine/cleaning-table.ts). The other records keep their
+ *    offsets.
  * 5. A checkpoint lets the old files go, and a `passed` entry moves the end of the clean part.
  * 6. A tombstone stays for `tombstoneMs` after the pass that removed its key's records, so that
  *    readers can see it. A later pass removes it.
@@ -23,9 +24,9 @@ import type { Clock } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Task } from "../../replica/background.js";
 import type { Replica } from "../../replica/replica.js";
-import { LogScheduler } from "./chores.js";
 import { CompactionPass, configOf, expiredPasses } from "./compaction-pass.js";
 import type { PassParts } from "./compaction-pass.js";
+import { LogScheduler } from "./log-scheduler.js";
 import { SettingsChanged } from "./rewriter.js";
 
 export interface CompactorParts extends PassParts {

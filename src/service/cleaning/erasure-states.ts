@@ -8,7 +8,7 @@ import type { Erasure } from "../../common/api/removal.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import { lostButInBackup } from "../bucket/last-copies.js";
-import type { Deadlines } from "./dates.js";
+import type { Deadlines } from "./deadlines.js";
 import type { Eraser } from "./eraser.js";
 import type { WipeCoordinator } from "./wipe-coordinator.js";
 

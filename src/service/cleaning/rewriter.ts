@@ -13,15 +13,15 @@ import { ProglogError } from "../../common/errors.js";
 import { isHole, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { Semaphore } from "../../common/semaphore.js";
-import type { CleaningChange, RemovalSettings } from "../../machine/cleaning-table.js";
-import type { RewriteChange } from "../../machine/cleaning-table.js";
 import { SpareRateLimit } from "../../replica/rate-limit.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import type { CleaningChange, RemovalSettings } from "../../state-machine/cleaning-table.js";
+import type { RewriteChange } from "../../state-machine/cleaning-table.js";
+import { CompactedFrames, spanMax } from "../../storage/commit-log/compacted-frames.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
 import { segmentId } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { CompactedFrames, spanMax } from "../../storage/commit-log/survivors.js";
 import { isDamage } from "../../storage/damage.js";
 import type { Offloading } from "../bucket/offloading.js";
 

@@ -10,8 +10,8 @@ import type { Clock } from "../../common/clock.js";
 import type { Member } from "../../raft/index.js";
 import type { Task } from "../../replica/background.js";
 import type { PeerCalls } from "../peer-calls.js";
-import { LogScheduler } from "./chores.js";
 import type { PassParts } from "./compaction-pass.js";
+import { LogScheduler } from "./log-scheduler.js";
 
 export interface WipeCoordinatorParts extends Omit<PassParts, "memoryBytes"> {
   readonly peers: Pick<PeerCalls, "call">;

@@ -8,7 +8,7 @@
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Replica } from "../../replica/replica.js";
-import type { DiskSpaceError } from "../../replica/snapshot/snapshot-receiving.js";
+import type { DiskSpaceError } from "../../replica/snapshot/snapshot-receiver.js";
 import { waitForCall } from "../waiting.js";
 
 /** A leader has caught up if fewer committed entries than this wait to be applied. */

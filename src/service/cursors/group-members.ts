@@ -3,10 +3,10 @@
  * who is a member (kafka/groups/).
  */
 import type { Clock } from "../../common/clock.js";
-import type { GroupChange, StoredGroup } from "../../machine/group-table.js";
-import { tableEntries } from "../../machine/table.js";
-import type { LeaderWork } from "../../replica/leading.js";
+import type { LeaderWork } from "../../replica/leader-tasks.js";
 import type { Replica } from "../../replica/replica.js";
+import type { GroupChange, StoredGroup } from "../../state-machine/group-table.js";
+import { tableEntries } from "../../state-machine/table.js";
 import type { GroupMemberRow } from "../../storage/checkpoint/rows.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { cursorNameOf, groupOf } from "./group-names.js";

@@ -8,9 +8,9 @@
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { formatFor } from "../../common/formats.js";
-import { isUnused } from "../../machine/cursor-table.js";
-import type { Commit, CommitFault, CursorChange } from "../../machine/cursor-table.js";
 import type { Replica } from "../../replica/replica.js";
+import { isUnused } from "../../state-machine/cursor-table.js";
+import type { Commit, CommitFault, CursorChange } from "../../state-machine/cursor-table.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import { holdingPermit, noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";

@@ -3,13 +3,13 @@
  * after each sweep, and those come every hour while an object is lost.
  *
  * It never gives up a record. It uploads only to a store that shows that it had the object, because
- * a leader with a wrong endpoint would otherwise replace good objects (remains.ts).
+ * a leader with a wrong endpoint would otherwise replace good objects (salvage.ts).
  */
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { storedSegments } from "../bucket/survey.js";
+import { storedSegments } from "../bucket/scan.js";
 import { Copies } from "./copies.js";
-import { salvageSegment } from "./remains.js";
-import { replaceSegment } from "./replacing.js";
+import { replaceSegment } from "./replace-segment.js";
+import { salvageSegment } from "./salvage.js";
 import type { SearchParts } from "./search.js";
 
 /** Works until the signal aborts. Only format 5 has the notes, and the rewrite that this needs. */

@@ -2,11 +2,11 @@
  * One pass of `logs accept-damage` over a log, on the leader (ADR-0063). For each segment in turn:
  *
  * 1. Read the copy that the leader serves. If it's intact, the other members repair theirs from it.
- * 2. Otherwise fill its gaps from the other members and from its objects (remains.ts).
+ * 2. Otherwise fill its gaps from the other members and from its objects (salvage.ts).
  * 3. If gaps are left and a copy couldn't be read, leave the segment alone, unless forced. The same
  *    holds for an evicted segment without gaps, if the leader may have the wrong store.
  *    It also holds if members still serve records in the gaps (readable.ts).
- * 4. Otherwise propose a rewrite that makes holes of the gaps (replacing.ts).
+ * 4. Otherwise propose a rewrite that makes holes of the gaps (replace-segment.ts).
  */
 import type { DamageReport, LostRange } from "../../common/api/damage.js";
 import type { Logger } from "../../observability/logger.js";
@@ -16,10 +16,10 @@ import { segmentName } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { keepsKeys } from "../records/key-guard.js";
 import type { CopiesParts } from "./copies.js";
-import { countIn, salvageSegment } from "./remains.js";
-import type { SalvagedSegment } from "./remains.js";
-import { replaceSegment } from "./replacing.js";
-import type { ReplaceSegmentParts } from "./replacing.js";
+import { replaceSegment } from "./replace-segment.js";
+import type { ReplaceSegmentParts } from "./replace-segment.js";
+import { countIn, salvageSegment } from "./salvage.js";
+import type { SalvagedSegment } from "./salvage.js";
 
 export interface SearchParts extends CopiesParts, ReplaceSegmentParts {
   readonly logger: Pick<Logger, "warn">;

@@ -1,10 +1,11 @@
 /**
  * The findings about members that have different data after the same entries: in their tables and
- * the ends of their logs (service/comparing), or in sealed segments (replica/repair/scrub.ts).
+ * the ends of their logs (service/consistency-check), or in sealed segments
+ * (replica/repair/scrub.ts).
  */
 import type { SegmentMismatch } from "../../replica/repair/scrub.js";
-import { outvotedIn } from "../comparing/difference.js";
-import type { Difference } from "../comparing/difference.js";
+import { outvotedIn } from "../consistency-check/difference.js";
+import type { Difference } from "../consistency-check/difference.js";
 import { joined } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
 

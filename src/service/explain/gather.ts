@@ -18,7 +18,7 @@ import type { BucketFacts } from "../bucket/facts.js";
 import type { CleaningFacts } from "../cleaning/cleaning.js";
 import type { CatchUp } from "../cluster/catch-up.js";
 import type { FormerMembers } from "../cluster/former-members.js";
-import type { VoteRefusals } from "../cluster/vote-notes.js";
+import type { VoteRefusals } from "../cluster/vote-refusals.js";
 import type { PeerCalls } from "../peer-calls.js";
 import type { MemberAddress } from "./addresses.js";
 import type { BucketView } from "./bucket-findings.js";

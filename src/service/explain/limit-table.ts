@@ -6,12 +6,12 @@
  * Invariant: only `users` may walk jobs, schedules or erasures, because each scrape reads the rest.
  */
 import { topicOf } from "../../common/api/log-description.js";
-import { pageJobs } from "../../machine/queues/job-pages.js";
-import { queueCountMax, workerCountMax } from "../../machine/queues/queue-table.js";
-import type { Queue } from "../../machine/queues/queue-table.js";
-import { bytesOf, scheduleBytesMax, scheduleCountMax } from "../../machine/schedule-table.js";
 import { seriesPerQueue } from "../../observability/bounded-gauges.js";
 import type { Replica } from "../../replica/replica.js";
+import { pageJobs } from "../../state-machine/queues/job-pages.js";
+import { queueCountMax, workerCountMax } from "../../state-machine/queues/queue-table.js";
+import type { Queue } from "../../state-machine/queues/queue-table.js";
+import { bytesOf, scheduleBytesMax, scheduleCountMax } from "../../state-machine/schedule-table.js";
 import { unfinishedMax } from "../cleaning/cleaning.js";
 import { cursorCountMax } from "../cursors/cursors.js";
 import type { GroupUsage } from "../cursors/group-members.js";

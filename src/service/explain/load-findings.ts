@@ -3,9 +3,9 @@
  *
  * Only the leader makes those about appends, so that an explanation has each of them once.
  */
-import { keyCountMax } from "../../machine/producers.js";
-import type { KeyMemory } from "../../machine/producers.js";
 import { loadWindowMs } from "../../observability/loop-load.js";
+import { keyCountMax } from "../../state-machine/producers.js";
+import type { KeyMemory } from "../../state-machine/producers.js";
 import { timeText } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
 

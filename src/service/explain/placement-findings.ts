@@ -2,7 +2,7 @@
  * The findings about a slow disk, a failed leader, and a leader that isn't where it should be. They
  * belong together because the first two keep a node from taking the lead for its zone.
  */
-import type { LeaderFailure } from "../../replica/watch/lead-watch.js";
+import type { LeaderFailure } from "../../replica/watch/leader-health.js";
 import { timeText } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
 

@@ -4,8 +4,8 @@
  *
  * Invariant: this takes at most `readMsMax`, because other members wait only two seconds for it.
  */
-import { lostCountOf } from "../../common/api/attention.js";
-import type { WatchedQueue } from "../../common/api/attention.js";
+import { lostCountOf } from "../../common/api/concerns.js";
+import type { WatchedQueue } from "../../common/api/concerns.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import { queuesOnFirstPartition } from "../../common/api/topics.js";

@@ -2,7 +2,7 @@
  * The findings about work queues, schedules, cursors and groups. Each kind is one finding, however
  * many of them it concerns, and names the worst ones first.
  */
-import { cursorConcernOf, queuesByConcern } from "../../common/api/attention.js";
+import { cursorConcernOf, queuesByConcern } from "../../common/api/concerns.js";
 import type { QueueProblem } from "../queues/queues.js";
 import type { Reader, ReaderFacts } from "./reader-facts.js";
 import type { Finding, FindingCode } from "./types.js";

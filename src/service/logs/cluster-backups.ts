@@ -13,14 +13,14 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
-import { withNarrowKeys } from "../../machine/log-table.js";
+import type { Replica } from "../../replica/replica.js";
+import type { SnapshotSender } from "../../replica/snapshot/snapshot-sender.js";
+import { withNarrowKeys } from "../../state-machine/log-table.js";
 import {
   withOlderQueues,
   withoutEvents,
   withoutPriorities,
-} from "../../machine/queues/queue-table.js";
-import type { Replica } from "../../replica/replica.js";
-import type { SnapshotSender } from "../../replica/snapshot/snapshot-sending.js";
+} from "../../state-machine/queues/queue-table.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";

@@ -18,9 +18,9 @@ import type { GivenSettings, NumberName, SettingName } from "../../common/api/lo
 import { ProglogError } from "../../common/errors.js";
 import type { Outcome } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
-import { defaultLogName } from "../../machine/log-table.js";
-import type { StoredLogSettings, TopicFields } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
+import { defaultLogName } from "../../state-machine/log-table.js";
+import type { StoredLogSettings, TopicFields } from "../../state-machine/log-table.js";
 import type {
   LogChanges,
   LogDescription,

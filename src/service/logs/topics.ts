@@ -1,6 +1,6 @@
 /**
  * Topics: logs as Kafka's clients see them. Every log is a topic with one partition, or a further
- * partition of another log (machine/log-table.ts).
+ * partition of another log (state-machine/log-table.ts).
  *
  * Lookups use what this node has applied. Only the leader makes changes, and it confirms that it
  * still leads before it judges one.
@@ -16,9 +16,9 @@ import { checkRange } from "../../common/api/queues.js";
 import type { TopicDescription, TopicsPage } from "../../common/api/topics.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
-import { defaultLogName } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import { defaultLogName } from "../../state-machine/log-table.js";
 import { noLeaderError } from "../leader.js";
 import { pageByName } from "../paging.js";
 import { checkName, checkSettings, describedSettings } from "./replicated-logs.js";

@@ -15,7 +15,7 @@ import type * as api from "../../common/api/queues.js";
 import type { Random } from "../../common/random.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { crashError, expiryError } from "./crashes.js";
-import { priorityRankOf } from "./job-levels.js";
+import { priorityRankOf } from "./job-priorities.js";
 import type { Lease } from "./leases.js";
 import type { Waiting } from "./waiting-calls.js";
 

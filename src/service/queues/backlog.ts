@@ -1,6 +1,6 @@
 /**
  * The jobs of one queue that wait, for one term of its leader. Each level finds its own next job
- * (level.ts), and the backlog chooses among them (ADR-0081).
+ * (priority-class.ts), and the backlog chooses among them (ADR-0081).
  *
  * Invariant: a lease holds its key in every level.
  * Tested in `test/unit/service/queues/priorities.test.ts`: "a key runs one job at a time, and a
@@ -9,13 +9,13 @@
 import { nextTurn } from "../../common/callbacks.js";
 import type { KeyId } from "./job-keys.js";
 import { noKey } from "./job-keys.js";
-import { priorityRanks } from "./job-levels.js";
+import { priorityRanks } from "./job-priorities.js";
 import type { Lease } from "./leases.js";
-import type { PriorityClassParts } from "./level.js";
-import { PriorityClass } from "./level.js";
-import type { KeyedJob } from "./lines.js";
 import { Parking } from "./parking.js";
-import { PriorityScanner } from "./survey.js";
+import type { PriorityClassParts } from "./priority-class.js";
+import { PriorityClass } from "./priority-class.js";
+import { PriorityScanner } from "./priority-scanner.js";
+import type { KeyedJob } from "./ready-jobs.js";
 
 export interface BacklogParts extends Omit<PriorityClassParts, "parking" | "isFree" | "readTo"> {
   /** True if a worker holds the job. */

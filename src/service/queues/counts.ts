@@ -3,7 +3,7 @@
  * nothing between two calls, so looking at a queue never changes which job is next.
  */
 import type { QueueCounts } from "../../common/api/queues.js";
-import type { Queue } from "../../machine/queues/queue-table.js";
+import type { Queue } from "../../state-machine/queues/queue-table.js";
 import { jobOf } from "./job-records.js";
 import type { ParkingParts } from "./parking.js";
 

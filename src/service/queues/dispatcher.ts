@@ -3,8 +3,8 @@
  *
  * Invariant: the leader confirms that it still leads after it has granted or renewed a lease, and
  * before it says so. Any later leader therefore starts after that, and waits for the whole lease.
- * Tested in `test/unit/service/queues/bad-days.test.ts`: "a leader that is cut off neither grants
- * nor renews a lease".
+ * Tested in `test/unit/service/queues/clock-and-lease-faults.test.ts`: "a leader that is cut off
+ * neither grants nor renews a lease".
  */
 import { progressText } from "../../common/api/job-options.js";
 import type * as api from "../../common/api/queues.js";
@@ -17,9 +17,9 @@ import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
 import { callWork } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
-import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import { jobError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import type { Queue, QueueChange } from "../../state-machine/queues/queue-table.js";
 import type { WaitLimits } from "../waiting.js";
 import { waitForCall } from "../waiting.js";
 import type { Attempt, Failure } from "./attempts.js";
@@ -32,11 +32,11 @@ import { Holders, idleMsMax } from "./holders.js";
 import { Isolation } from "./isolation.js";
 import { jobsOf, readRules } from "./leased-records.js";
 import type { Lease, Worker } from "./leases.js";
-import type { KeyedJob } from "./lines.js";
-import { NewestOnly } from "./newest.js";
+import { NewestOnly } from "./newest-only.js";
 import { changeJobsMax } from "./parking.js";
 import type { Processes } from "./processes.js";
 import type { Progress } from "./progress.js";
+import type { KeyedJob } from "./ready-jobs.js";
 import { Tasks } from "./tasks.js";
 import { Throttle } from "./throttle.js";
 import { WaitingCalls } from "./waiting-calls.js";

@@ -1,15 +1,15 @@
 /**
  * What the leader puts into an entry, so that the end of an attempt gets its event
- * (machine/queues/events.ts).
+ * (state-machine/queues/events.ts).
  *
  * Invariant: no entry gets the key of a finished job, whose erasure may be past its wipe.
  * Tested in `test/unit/service/queues/events.test.ts`: "an erased job leaves no key behind
  * (events on: %s)".
  */
 import { jobErrorBytesMax } from "../../common/api/job-error.js";
-import { eventLogFor } from "../../machine/queues/events.js";
-import type { EventsFault } from "../../machine/queues/events.js";
-import type { AttemptFacts, JobStep, WithFacts } from "../../machine/queues/queue-table.js";
+import { eventLogFor } from "../../state-machine/queues/events.js";
+import type { EventsFault } from "../../state-machine/queues/events.js";
+import type { AttemptFacts, JobStep, WithFacts } from "../../state-machine/queues/queue-table.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Failure } from "./attempts.js";
 import type { BacklogParts } from "./backlog.js";

@@ -4,9 +4,9 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
-import { eventLogFor } from "../../machine/queues/events.js";
-import type { EventsFault } from "../../machine/queues/events.js";
-import type { MachineState } from "../../machine/state-machine.js";
+import { eventLogFor } from "../../state-machine/queues/events.js";
+import type { EventsFault } from "../../state-machine/queues/events.js";
+import type { MachineState } from "../../state-machine/state-machine.js";
 
 const faults: Readonly<Record<EventsFault, readonly [ErrorCode, string]>> = {
   "unknown-log": ["unknown-log", "doesn't exist"],

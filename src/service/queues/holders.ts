@@ -8,18 +8,18 @@
  *
  * Invariants: a job has at most one lease. A lease that is being settled stays until its entry is
  * applied, so the next job of a key starts only after the one before it is durably settled.
- * Asserted in `#begin`. Tested in `test/unit/service/queues/bad-days.test.ts`: "the next job of a
- * key waits for the entry that settles the one before".
+ * Asserted in `#begin`. Tested in `test/unit/service/queues/clock-and-lease-faults.test.ts`: "the
+ * next job of a key waits for the entry that settles the one before".
  */
 import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
-import { workerCountMax } from "../../machine/queues/queue-table.js";
+import { workerCountMax } from "../../state-machine/queues/queue-table.js";
 import type { BacklogParts } from "./backlog.js";
 import type { KeyId } from "./job-keys.js";
 import { hashOf } from "./job-keys.js";
-import type { KeyedJob } from "./lines.js";
 import type { Lease, LeaseName, Worker } from "./leases.js";
 import { isNewer, leaseTermFloor, leaseText, parseLease } from "./leases.js";
+import type { KeyedJob } from "./ready-jobs.js";
 
 export interface HoldersParts extends Pick<BacklogParts, "replica" | "clock" | "queue" | "change"> {
   /** Called when a lease has begun (1) or ended (-1). */

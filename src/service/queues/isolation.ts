@@ -8,7 +8,7 @@
  * Nobody is woken. A queue that has to wait asks again, and loses its turn if it stops asking.
  */
 import type { Clock } from "../../common/clock.js";
-import type { Queue } from "../../machine/queues/queue-table.js";
+import type { Queue } from "../../state-machine/queues/queue-table.js";
 import type { Backlog } from "./backlog.js";
 import type { Lease, Worker } from "./leases.js";
 import type { Processes, Reservation } from "./processes.js";

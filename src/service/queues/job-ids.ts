@@ -11,7 +11,7 @@ import { waitFor } from "../waiting.js";
 import type { Dispatcher } from "./dispatcher.js";
 import { isJob, jobOf } from "./job-records.js";
 import { hasEnded } from "./job-states.js";
-import { lastOffsetOf } from "./newest.js";
+import { lastOffsetOf } from "./newest-only.js";
 
 const indexWaitMs = 2000;
 

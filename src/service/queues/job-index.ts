@@ -23,7 +23,7 @@ import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { KeyId } from "./job-keys.js";
 import { keyIdAt, noKey } from "./job-keys.js";
-import { priorityRankAt } from "./job-levels.js";
+import { priorityRankAt } from "./job-priorities.js";
 import type { JobReader } from "./job-reader.js";
 import { isJob, jobOf, noJobAt } from "./job-records.js";
 

@@ -19,7 +19,7 @@ import type { Replica } from "../../replica/replica.js";
 import { pieceBytes } from "../../storage/record-cuts.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import { DamageError } from "../../storage/damage.js";
-import { ColdReadPermits } from "../records/read-places.js";
+import { ColdReadPermits } from "../records/read-permits.js";
 
 const readBytes = 256 * 1024;
 /** Limits for the batches that are kept. */

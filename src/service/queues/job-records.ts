@@ -9,7 +9,7 @@ import { parseTimestamp } from "../../common/api/time-text.js";
 import type { LogRecord } from "../../common/record.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { hashOf, keyIdOf } from "./job-keys.js";
-import { priorityRankOf } from "./job-levels.js";
+import { priorityRankOf } from "./job-priorities.js";
 
 /** An answer ends with the record that makes it larger than this. */
 export const answerBytesMax = 1024 * 1024;

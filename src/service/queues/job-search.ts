@@ -8,7 +8,7 @@
  */
 import type * as api from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
-import { pageJobs, pageOf } from "../../machine/queues/job-pages.js";
+import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.js";
 import { DamageError } from "../../storage/damage.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import type { KeyMatches } from "../../storage/keys/key-index.js";

@@ -4,10 +4,10 @@
  */
 import { errorMentions } from "../../common/api/job-error.js";
 import type * as api from "../../common/api/queues.js";
-import { stateAt } from "../../machine/queues/job-pages.js";
+import { stateAt } from "../../state-machine/queues/job-pages.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Dispatcher } from "./dispatcher.js";
-import { priorityOf } from "./job-levels.js";
+import { priorityOf } from "./job-priorities.js";
 
 /** The state of a job. An open job counts as waiting, even if its delay hasn't been read yet. */
 export function stateOf(

@@ -2,7 +2,7 @@
  * One number for each job, such as its key or its time. Jobs can be found by that number too. It
  * needs no object for a job, because a leader can have two million.
  */
-import { SortedPairs } from "../../machine/queues/sorted-pairs.js";
+import { SortedPairs } from "../../state-machine/queues/sorted-pairs.js";
 
 /** It takes about 40 bytes for each job. */
 export class JobValues {

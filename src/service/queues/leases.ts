@@ -5,8 +5,8 @@
  * it. Callers must treat the text as opaque.
  */
 import type { JobRules } from "../../common/api/job-options.js";
-import type { AttemptFacts, JobStep } from "../../machine/queues/queue-table.js";
-import type { MachineState } from "../../machine/state-machine.js";
+import type { AttemptFacts, JobStep } from "../../state-machine/queues/queue-table.js";
+import type { MachineState } from "../../state-machine/state-machine.js";
 import type { KeyId } from "./job-keys.js";
 
 export interface LeaseName extends JobStep {

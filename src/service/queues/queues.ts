@@ -4,7 +4,7 @@
  *
  * Invariant: while this node leads and has applied an entry of its term, each queue has or
  * soon gets a dispatcher of that term. Otherwise, no queue has one.
- * Asserted in `constructor`. Tested in `test/unit/service/queues/watching.test.ts`: "a new leader
+ * Asserted in `constructor`. Tested in `test/unit/service/queues/monitoring.test.ts`: "a new leader
  * starts many queues in several turns, and lists them all".
  */
 import type { HistoryPage, HistoryRequest } from "../../common/api/job-events.js";
@@ -22,11 +22,11 @@ import { nextTurn } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { Semaphore } from "../../common/semaphore.js";
-import { eventLogsIn } from "../../machine/queues/events.js";
-import type { JobStep, Queue, QueueChange } from "../../machine/queues/queue-table.js";
-import { queueCountMax } from "../../machine/queues/queue-table.js";
 import type { Logger } from "../../observability/logger.js";
 import { jobError, refusalError, stopping, unknownLog } from "../../replica/refusals.js";
+import { eventLogsIn } from "../../state-machine/queues/events.js";
+import type { JobStep, Queue, QueueChange } from "../../state-machine/queues/queue-table.js";
+import { queueCountMax } from "../../state-machine/queues/queue-table.js";
 import { noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";

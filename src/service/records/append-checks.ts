@@ -4,13 +4,13 @@
  *
  * A "step" is a change that commits together with the append: it moves a cursor, or finishes a job.
  */
-import type { Conditions } from "../../common/api/append-terms.js";
+import type { Conditions } from "../../common/api/append-batching.js";
 import { ProglogError } from "../../common/errors.js";
-import type { CursorStep } from "../../machine/cursor-table.js";
-import type { ProducerSequence } from "../../machine/producers.js";
-import type { JobStep } from "../../machine/queues/queue-table.js";
 import { cursorError, jobError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import type { CursorStep } from "../../state-machine/cursor-table.js";
+import type { ProducerSequence } from "../../state-machine/producers.js";
+import type { JobStep } from "../../state-machine/queues/queue-table.js";
 import type { CursorMove } from "../api.js";
 import { checkConditions, keepsKeys, keysNotKept } from "./key-guard.js";
 import { invalid, isOffset } from "./log-handle.js";

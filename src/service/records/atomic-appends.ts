@@ -12,10 +12,10 @@ import type { AtomicAnswer, AtomicReceipt, AtomicRequest } from "../../common/ap
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { countRecords } from "../../common/record.js";
-import { atomicDuplicateOf } from "../../machine/atomic-repeat.js";
-import type { Append } from "../../machine/command.js";
 import { dropAnswer } from "../../replica/proposals.js";
 import type { AppendDone, Appended } from "../../replica/proposals.js";
+import { atomicDuplicateOf } from "../../state-machine/atomic-duplicates.js";
+import type { Append } from "../../state-machine/command.js";
 import type { AppendRequest, ReadOptions } from "../api.js";
 import { confirmLead, noLeaderError } from "../leader.js";
 import {
@@ -29,13 +29,13 @@ import {
   stepRefusalOf,
   timeoutOf,
 } from "./append-checks.js";
+import { checkDuplicate } from "./duplicate-check.js";
 import type { KeyGuard } from "./key-guard.js";
 import { invalid, LogHandle } from "./log-handle.js";
 import type { ReplicatedLogParts } from "./log-handle.js";
 import { namedProducer, producerFrom } from "./producer.js";
 import type { ProducerSequence } from "./producer.js";
 import { addStages, appendAttributes } from "./record-span.js";
-import { checkDuplicate } from "./repeated-append.js";
 
 /** A request that has passed validation. */
 interface Call

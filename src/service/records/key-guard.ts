@@ -35,19 +35,19 @@ import type { TakenId } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import type { Lane } from "../../common/work-budget.js";
 import { decodeRecord, isHole, rawKeyOf } from "../../common/record.js";
-import type { ProducerSequence } from "../../machine/producers.js";
-import type { JobStep } from "../../machine/queues/queue-table.js";
 import type { AppendDone, Appended } from "../../replica/proposals.js";
 import { jobError, refusalError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import type { ProducerSequence } from "../../state-machine/producers.js";
+import type { JobStep } from "../../state-machine/queues/queue-table.js";
 import { isDamage } from "../../storage/damage.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
 import { whenSettled } from "../leader.js";
 import { waitFor, waitForCall } from "../waiting.js";
+import { InFlightKeys } from "./in-flight-keys.js";
+import type { Blocker } from "./in-flight-keys.js";
 import { stillIndexing } from "./newest-of-key.js";
 import { proposeVoid } from "./outcome.js";
-import { InFlightKeys } from "./underway-keys.js";
-import type { Blocker } from "./underway-keys.js";
 
 /** The records of an append for one log. A plain append has one such part. */
 interface GuardedPart {

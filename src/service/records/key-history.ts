@@ -7,7 +7,7 @@
 import { pageLimit } from "../../common/api/key-pages.js";
 import type { KeyHistoryRequest, RecordPage } from "../../common/api/key-pages.js";
 import { erasesKey } from "../../common/api/removal.js";
-import { countBefore } from "../../common/count-before.js";
+import { countBefore } from "../../common/binary-search.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
 import { fillPage } from "./key-pages.js";

@@ -11,11 +11,11 @@ import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { withoutErasures } from "../../common/holes.js";
 import { countRecords } from "../../common/record.js";
-import type { Append } from "../../machine/command.js";
-import type { ProducerSequence } from "../../machine/producers.js";
 import { duplicateAnswer } from "../../replica/proposals.js";
 import type { AppendDone, Appended } from "../../replica/proposals.js";
 import type { Replica } from "../../replica/replica.js";
+import type { Append } from "../../state-machine/command.js";
+import type { ProducerSequence } from "../../state-machine/producers.js";
 import type {
   AppendAnswer,
   AppendOutcome,
@@ -36,10 +36,10 @@ import {
   stepRefusalOf,
   timeoutOf,
 } from "./append-checks.js";
+import { checkDuplicate } from "./duplicate-check.js";
 import { keepsKeys, KeyGuard } from "./key-guard.js";
 import { decidedOutcome, knownOutcome } from "./outcome.js";
 import { addStages, appendAttributes } from "./record-span.js";
-import { checkDuplicate } from "./repeated-append.js";
 import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";
 import { invalid } from "./log-handle.js";
 import type { LogHandle, ReplicatedLogParts } from "./log-handle.js";

@@ -7,10 +7,10 @@
 import type { JobFinish } from "../../common/api/queues.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { JobStep } from "../../machine/queues/queue-table.js";
 import type { Span } from "../../observability/tracing.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import type { JobStep } from "../../state-machine/queues/queue-table.js";
 import type { CommitLog } from "../../storage/commit-log/commit-log.js";
 import type { DamageError } from "../../storage/damage.js";
 import type { ReadOptions } from "../api.js";

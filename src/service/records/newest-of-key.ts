@@ -19,7 +19,7 @@ export interface IndexWait {
   readonly clock: Clock;
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
-  /** Builds the stand-in of an index that is stuck (replica/indexes/later-keys.ts). */
+  /** Builds the stand-in of an index that is stuck (replica/indexes/fallback-key-indexes.ts). */
   readonly later?: (range: Readonly<Record<"from" | "to", number>>) => Promise<KeyIndex>;
 }
 

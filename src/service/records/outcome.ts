@@ -11,9 +11,9 @@
  * so any node may report it.
  */
 import { ProglogError } from "../../common/errors.js";
-import type { ProducerSequence, SequenceOutcome } from "../../machine/producers.js";
 import type { Appended } from "../../replica/proposals.js";
 import type { Replica } from "../../replica/replica.js";
+import type { ProducerSequence, SequenceOutcome } from "../../state-machine/producers.js";
 import type { AppendOutcome } from "../api.js";
 
 const noRecords = Buffer.alloc(0);

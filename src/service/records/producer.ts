@@ -4,12 +4,12 @@
  * prefix there.
  */
 import { ProglogError } from "../../common/errors.js";
-import { producerIdBytesMax } from "../../machine/command.js";
-import { epochOf, epochSequences, wrapSequence } from "../../machine/kafka-sequences.js";
-import { gaplessPrefix, keyPrefix } from "../../machine/producers.js";
-import type { ProducerSequence } from "../../machine/producers.js";
+import { producerIdBytesMax } from "../../state-machine/command.js";
+import { epochOf, epochSequences, wrapSequence } from "../../state-machine/kafka-sequences.js";
+import { gaplessPrefix, keyPrefix } from "../../state-machine/producers.js";
+import type { ProducerSequence } from "../../state-machine/producers.js";
 
-export type { ProducerSequence } from "../../machine/producers.js";
+export type { ProducerSequence } from "../../state-machine/producers.js";
 
 const namePrefix = "p/";
 const prefixBytes = 2;

@@ -4,7 +4,7 @@
  *
  * Invariant: the error of a read is thrown only when the caller asks for the affected record.
  */
-import { countBefore } from "../../common/count-before.js";
+import { countBefore } from "../../common/binary-search.js";
 import { batchWork, decodeFrom, isHole, nextRecordPosition } from "../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { Lane } from "../../common/work-budget.js";

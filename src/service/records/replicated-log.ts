@@ -2,7 +2,7 @@
  * A log as clients use it, on top of this node's replica. It joins the log's reads (log-reads.ts)
  * and its appends (log-appends.ts).
  */
-import type { ProducerSequence } from "../../machine/producers.js";
+import type { ProducerSequence } from "../../state-machine/producers.js";
 import type {
   AppendAnswer,
   AppendOutcome,

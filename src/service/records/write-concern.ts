@@ -8,9 +8,9 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { quorumCount } from "../../raft/index.js";
-import type { CopyCount } from "../../replica/copy-waits.js";
 import type { Appended } from "../../replica/proposals.js";
 import type { Replica } from "../../replica/replica.js";
+import type { CopyCount } from "../../replica/replication-waits.js";
 import type { AppendRequest } from "../api.js";
 import { knownOutcome } from "./outcome.js";
 

@@ -1,9 +1,9 @@
 /**
  * Reads evicted segments from their objects, through a cache of ranges in memory.
  *
- * A single read gets the pages that it touches. A reader that goes on in order (read-runs.ts) gets
- * the next ranges ahead of time, but only into room that no other such reader needs. So with many
- * readers, each reads more slowly, and nothing is downloaded twice.
+ * A single read gets the pages that it touches. A reader that goes on in order
+ * (sequential-reads.ts) gets the next ranges ahead of time, but only into room that no other such
+ * reader needs. So with many readers, each reads more slowly, and nothing is downloaded twice.
  *
  * Invariants: every read ends within `readTimeoutMs`. A result is a copy, so it keeps no range in
  * memory.
@@ -22,9 +22,9 @@ import type { ByteRange } from "./bucket.js";
 import { RangeCache } from "./range-cache.js";
 import type { CachedRange } from "./range-cache.js";
 import { RangeRequests, readTimeoutMs, repeatMs } from "./range-requests.js";
-import { runIdleMs, SequentialReads } from "./read-runs.js";
-import type { ObjectPart, Span } from "./read-runs.js";
 import { decodeIndex } from "./segment-object.js";
+import { runIdleMs, SequentialReads } from "./sequential-reads.js";
+import type { ObjectPart, Span } from "./sequential-reads.js";
 
 export interface ObjectReadsParts {
   /**

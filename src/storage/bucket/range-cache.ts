@@ -5,7 +5,7 @@
  * read that is larger than the cache, or that would otherwise never get room.
  */
 import type { RemoteIndex } from "../commit-log/eviction/remote-segments.js";
-import type { SequentialRead, Span } from "./read-runs.js";
+import type { SequentialRead, Span } from "./sequential-reads.js";
 
 export interface CachedRange extends Span {
   /** Of its object. */

@@ -7,25 +7,25 @@
  *          for each mark: f64 offset, f64 position, f64 timestamp, f64 highest time up to the next
  *          an index file (sparse-index.ts)
  *          u32  CRC-32 of this part
- *     the keys (key-notes.ts), if the log keeps an index by key
+ *     the keys (segment-keys.ts), if the log keeps an index by key
  *     u32  the object's checksum (objects.ts)
  */
 import { crc32 } from "node:zlib";
 
 import { present } from "../../common/assert.js";
+import { batchesIn } from "../commit-log/compacted-frames.js";
 import { writeCompressed } from "../commit-log/compressed-file.js";
 import type { CompressBlock } from "../commit-log/compressed-file.js";
 import type { RemoteIndex, TimeMark } from "../commit-log/eviction/remote-segments.js";
 import type { StoredSegment } from "../commit-log/segment-ref.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { SparseIndex } from "../commit-log/sparse-index.js";
-import { batchesIn } from "../commit-log/survivors.js";
 import type { DiskFile } from "../disk/disk.js";
 import { frameBytesOf, readHeader } from "../frame.js";
 import type { KeyWidth } from "../keys/key-width.js";
 import { latestTimeOf } from "../record-time.js";
-import { SegmentKeysBuilder } from "./key-notes.js";
 import { checksumBytes, withChecksumInSteps } from "./objects.js";
+import { SegmentKeysBuilder } from "./segment-keys.js";
 
 const markBytes = 32;
 const markSpacingBytes = 256 * 1024;

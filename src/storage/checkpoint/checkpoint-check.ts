@@ -7,7 +7,7 @@
  * acknowledged are gone.
  */
 import { DamageError } from "../damage.js";
-import type { EntryLocations } from "../raft-log/entry-places.js";
+import type { EntryLocations } from "../raft-log/entry-locations.js";
 import type { Checkpoint } from "./checkpoint.js";
 
 type Applied = Pick<Checkpoint, "appliedIndex" | "appliedTerm">;

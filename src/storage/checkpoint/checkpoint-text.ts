@@ -12,7 +12,7 @@
  */
 import { numberSettings } from "../../common/api/log-settings.js";
 import { formatFor } from "../../common/formats.js";
-import { parseInSteps, stringifyInSteps } from "../../common/json-steps.js";
+import { parseInSteps, stringifyInSteps } from "../../common/incremental-json.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { formatOf, formatVersionMax, fromStored, storedRef } from "./checkpoint.js";

@@ -147,7 +147,9 @@ export interface BucketNotes {
   readonly wholeMs?: number;
 }
 
-/** What the cluster has in its bucket, beside segments (machine/bucket-table.ts, format 4). */
+/**
+ * What the cluster has in its bucket, beside segments (state-machine/bucket-table.ts, format 4).
+ */
 export interface BucketState {
   /** Missing after a restore or a recovery, until a leader has used its bucket. */
   readonly address?: string;

@@ -7,7 +7,7 @@
 import type { JobOutcome, QueueSettings } from "../../common/api/queues.js";
 import type { ScheduleRule } from "../../common/api/schedules.js";
 
-/** A cursor (machine/cursor-table.ts). */
+/** A cursor (state-machine/cursor-table.ts). */
 export interface CursorRow {
   /** Its number, which is never used again. */
   readonly cursor: number;
@@ -32,7 +32,7 @@ export interface CursorRow {
   readonly usedMs?: number | undefined;
 }
 
-/** What the state machine remembers about a producer (machine/producers.ts). */
+/** What the state machine remembers about a producer (state-machine/producers.ts). */
 export interface ProducerRow {
   readonly id: string;
   /**
@@ -58,9 +58,9 @@ export function positionOf({ position, appends }: ProducerRow): number {
 
 /**
  * Orders producers by the position of their newest append. An append without records (a void
- * append, machine/producers.ts) has the position at which the previous append ended. So several
- * producers can have the same position. Such producers are ordered by id, so that the order is the
- * same on every node.
+ * append, state-machine/producers.ts) has the position at which the previous append ended. So
+ * several producers can have the same position. Such producers are ordered by id, so that the order
+ * is the same on every node.
  */
 export function compareProducers(one: ProducerRow, other: ProducerRow): number {
   const apart = positionOf(one) - positionOf(other);
@@ -72,7 +72,7 @@ export const keysPerPage = 256;
 /** Characters of base64, so 96 bits. */
 export const keyDigestLength = 16;
 
-/** Consecutive idempotency keys (machine/key-pages.ts, format 8). */
+/** Consecutive idempotency keys (state-machine/idempotency-keys.ts, format 8). */
 export interface IdempotencyPageRow {
   /** Rises by one with each row. */
   readonly page: number;
@@ -81,11 +81,11 @@ export interface IdempotencyPageRow {
   readonly timestampMs: number;
   /** For each key, the start of the SHA-256 of its id. */
   readonly digests: string;
-  /** Where and when each key was appended (machine/key-appends.ts). */
+  /** Where and when each key was appended (state-machine/idempotency-key-codec.ts). */
   readonly appends: string;
 }
 
-/** A work queue (machine/queues/queue-table.ts). */
+/** A work queue (state-machine/queues/queue-table.ts). */
 export interface QueueRow {
   /** Its number, which is never used again. */
   readonly queue: number;
@@ -114,7 +114,9 @@ export interface QueueRow {
   readonly levelFloors?: readonly number[] | undefined;
 }
 
-/** Up to 250 jobs that have ended without being done (machine/queues/outcomes.ts, format 5). */
+/**
+ * Up to 250 jobs that have ended without being done (state-machine/queues/outcomes.ts, format 5).
+ */
 export interface OutcomeRow {
   /** Rises by one with each row. */
   readonly page: number;
@@ -167,7 +169,7 @@ export interface ParkedJob {
   readonly lease?: string;
 }
 
-/** The state of 256 consecutive jobs of a queue (machine/queues/job-pages.ts). */
+/** The state of 256 consecutive jobs of a queue (state-machine/queues/job-pages.ts). */
 export interface JobPageRow {
   readonly queue: number;
   /** The first offset, divided by 256. */
@@ -182,7 +184,7 @@ export interface JobPageRow {
   readonly delayed?: readonly number[];
 }
 
-/** A consumer group that has members (machine/group-table.ts, format 4). */
+/** A consumer group that has members (state-machine/group-table.ts, format 4). */
 export interface GroupRow {
   /** Written as the name of its cursors is, so it has no slash. */
   readonly group: string;
@@ -212,7 +214,7 @@ export interface GroupMemberRow {
   readonly assignment: string;
 }
 
-/** A schedule (machine/schedule-table.ts, format 4). */
+/** A schedule (state-machine/schedule-table.ts, format 4). */
 export interface ScheduleRow {
   /** Its number, which is never used again. */
   readonly schedule: number;
@@ -226,7 +228,7 @@ export interface ScheduleRow {
   readonly last?: { readonly atMs: number; readonly offset: number } | undefined;
 }
 
-/** How far a log is compacted, and which tombstones are gone (machine/cleaning-table.ts). */
+/** How far a log is compacted, and which tombstones are gone (state-machine/cleaning-table.ts). */
 export interface CompactionRow {
   readonly log: number;
   /** Below this offset, compaction has left one record of each key. */
@@ -255,7 +257,7 @@ export interface ErasureRow {
   readonly purged?: { readonly index: number; readonly atMs: number };
 }
 
-/** An object in the bucket whose segment has left its log (machine/bucket-table.ts). */
+/** An object in the bucket whose segment has left its log (state-machine/bucket-table.ts). */
 export interface RetiredRow {
   readonly name: string;
   /** The entry that took it out, and that entry's time. */

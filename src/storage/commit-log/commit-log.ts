@@ -24,16 +24,17 @@
 import { crc32 } from "node:zlib";
 
 import { assert } from "../../common/assert.js";
-import { crc32Combine } from "../crc32-after.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogState } from "../checkpoint/checkpoint.js";
+import { crc32Combine } from "../crc32-combine.js";
 import { DamageError, isRepairable } from "../damage.js";
 import { removeIfThere } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "../frame.js";
+import { emptyCompactedBody, spanMax } from "./compacted-frames.js";
 import type { CompressBlock } from "./compressed-file.js";
 import { EvictedSegments } from "./eviction/evicted-segments.js";
 import type { RemoteSegments } from "./eviction/remote-segments.js";
@@ -63,10 +64,9 @@ import {
   tempNameOf,
 } from "./segment.js";
 import type { SegmentId, SegmentLocation, SegmentRef } from "./segment.js";
-import { SharedResources } from "./shares.js";
-import type { OpenSegments } from "./shares.js";
+import { SharedResources } from "./shared-resources.js";
+import type { OpenSegments } from "./shared-resources.js";
 import { SparseIndex } from "./sparse-index.js";
-import { emptyCompactedBody, spanMax } from "./survivors.js";
 import { TailCache } from "./tail-cache.js";
 import { isTrimmedError, offsetTrimmed, segmentTrimmed } from "./trimmed.js";
 import { WriteBehind } from "./write-behind.js";

@@ -42,8 +42,8 @@ import {
   segmentPath,
 } from "./segment.js";
 import type { SegmentId, SegmentRef } from "./segment.js";
+import { SharedResources } from "./shared-resources.js";
 import { segmentTrimmed } from "./trimmed.js";
-import { SharedResources } from "./shares.js";
 
 /** Called for damage in a segment. */
 export type DamageListener = (segment: SegmentId, damage: DamageError) => void;

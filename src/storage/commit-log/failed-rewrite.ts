@@ -7,8 +7,8 @@
  * longer than its entry says: the header after a gap may be larger than what is lost.
  */
 import type { RecordBatch } from "../../common/record.js";
+import { batchesIn, CompactedFrames, removedBy } from "./compacted-frames.js";
 import type { Segment, SegmentRef } from "./segment.js";
-import { batchesIn, CompactedFrames, removedBy } from "./survivors.js";
 import { intactFrames, readableOf } from "./salvage.js";
 
 /** @returns The bytes of the new file; undefined if no old frame is damaged. @throws DiskError */

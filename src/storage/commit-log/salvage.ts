@@ -12,10 +12,10 @@ import { holeOf } from "../../common/holes.js";
 import type { RecordBatch } from "../../common/record.js";
 import { isDamage } from "../damage.js";
 import { frameAlignmentBytes, frameBytesOf, isStoredBodyValid, readHeader } from "../frame.js";
+import { batchesIn, removedBy } from "./compacted-frames.js";
 import { blockBytes } from "./compressed-file.js";
 import { isFrameOf } from "./segment.js";
 import type { LocatedFrame, Segment, SegmentRef } from "./segment.js";
-import { batchesIn, removedBy } from "./survivors.js";
 
 /** Reads exactly these plain bytes of a copy. @returns undefined if it lacks any of them. */
 export type ReadCopy = (position: number, bytes: number) => Promise<Buffer | undefined>;

@@ -16,6 +16,7 @@ import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere, replaceFile, syncFile, writeAll } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { EntryError } from "../entry-error.js";
+import { CompactedFrames, removedBy } from "./compacted-frames.js";
 import { writeCompressed } from "./compressed-file.js";
 import type { CompressBlock, CompressedSource } from "./compressed-file.js";
 import { salvageRewrite } from "./failed-rewrite.js";
@@ -24,7 +25,6 @@ import type { StoredSegment } from "./segment-ref.js";
 import { batchesOfSegment } from "./segment-reader.js";
 import type { Segment, SegmentRef } from "./segment.js";
 import type { SparseIndex } from "./sparse-index.js";
-import { CompactedFrames, removedBy } from "./survivors.js";
 import type { WriteBehindOptions, WriteLoad } from "./write-behind.js";
 
 /** Replaces adjacent sealed segments with one that lacks some of their records. */

@@ -12,7 +12,7 @@
  * before the call returns. Different calls may complete in any order.
  */
 import type { ErrorCode } from "../../common/errors.js";
-import type { ReadLatency } from "./read-ages.js";
+import type { ReadLatency } from "./read-latency.js";
 
 /** Why a disk call failed. Only after `full` may the same call be tried again. */
 export type DiskFault = "full" | "not-found" | "exists" | "locked" | "denied" | "io";

@@ -16,7 +16,7 @@ import { join } from "node:path";
 import { checkCovered, checkFollows, checkTerm } from "../checkpoint/checkpoint-check.js";
 import { allSegments } from "../checkpoint/checkpoint.js";
 import type { Checkpoint } from "../checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../checkpoint/leveldb-checkpoint.js";
 import { isEvicted } from "../commit-log/segment.js";
 import { DamageError, NewerFormatError } from "../damage.js";
 import { DiskError, readWholeFile, writeAll } from "../disk/disk.js";

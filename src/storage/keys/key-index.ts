@@ -16,6 +16,7 @@ import { eachKeySpan, isHole, rawKeyOf, slicesOf } from "../../common/record.js"
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere } from "../disk/disk.js";
+import { EvictedKeys } from "./evicted-keys.js";
 import { mergedRows } from "./key-rows.js";
 import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.js";
 import { KeyRun } from "./key-run.js";
@@ -27,7 +28,6 @@ import type { WalkedParts } from "./key-walks.js";
 import type { KeyWidth } from "./key-width.js";
 import { holesIn, liveRows, logReplaced, rewrittenSince } from "./live-rows.js";
 import type { Covered } from "./live-rows.js";
-import { EvictedKeys } from "./noted-log.js";
 import { RecentKeys } from "./recent-keys.js";
 import type { MarkedRange } from "./run-file.js";
 

@@ -6,9 +6,9 @@ import { ProglogError } from "../../common/errors.js";
 import { isHole } from "../../common/record.js";
 import type { Lane } from "../../common/work-budget.js";
 import type { SegmentRef } from "../commit-log/segment.js";
+import type { EvictedKeys } from "./evicted-keys.js";
 import { rowEnd, rowOffset } from "./key-rows.js";
 import type { IndexedLog } from "./key-runs.js";
-import type { EvictedKeys } from "./noted-log.js";
 
 /** The offsets that a part of an index covers, and the log's generation when it was made. */
 export interface Covered {

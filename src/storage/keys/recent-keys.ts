@@ -2,10 +2,10 @@
  * The keys of the newest records of a log, for its index by key. They are in memory until they are
  * written as a run (key-run.ts).
  */
-import { countBefore } from "../../common/count-before.js";
+import { countBefore } from "../../common/binary-search.js";
 import { eachKey } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import type { SegmentKeys } from "../bucket/key-notes.js";
+import type { SegmentKeys } from "../bucket/segment-keys.js";
 import { encodeRows } from "./key-rows.js";
 import type { KeyRow, KeyWalk } from "./key-rows.js";
 import { markOf } from "./key-run.js";

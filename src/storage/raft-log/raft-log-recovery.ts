@@ -13,7 +13,7 @@ import type { Disk, DiskFile } from "../disk/disk.js";
 import { frameBody, frameBytesOf, frameKinds } from "../frame.js";
 import type { FrameHeader } from "../frame.js";
 import { newerFormatAt } from "../newer-format.js";
-import { EntryLocations } from "./entry-places.js";
+import { EntryLocations } from "./entry-locations.js";
 import {
   checkEnd,
   raftFileHeaderBytes,

@@ -32,7 +32,7 @@ import {
   readHeader,
   stampLocation,
 } from "../frame.js";
-import type { EntryLocations } from "./entry-places.js";
+import type { EntryLocations } from "./entry-locations.js";
 import { RaftFilePool, zero } from "./raft-file-pool.js";
 import type { LogFile } from "./raft-file-pool.js";
 import { raftFileHeaderBytes } from "./raft-file.js";

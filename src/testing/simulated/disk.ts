@@ -20,7 +20,7 @@ import type { Random } from "../../common/random.js";
 import { assertDirectoryPath, assertFilePath, parentOf } from "../../storage/disk/disk-path.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "../../storage/disk/disk.js";
-import { ReadLatency } from "../../storage/disk/read-ages.js";
+import { ReadLatency } from "../../storage/disk/read-latency.js";
 import { SimulatedDirectory, SimulatedFileSystem, SimulatedInode } from "./file-system.js";
 import type { CrashMode, SimulatedNode } from "./file-system.js";
 

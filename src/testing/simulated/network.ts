@@ -220,7 +220,7 @@ export class SimulatedNetwork {
   /** Opens a stream without sending a message, so that the other end learns this node's address. */
   greet(sender: Endpoint, id: NodeId, host: string): void {
     const link = this.#link(hostOf(sender.self.rpcAddr), host);
-    // A real node redials a peer even if it has nothing to send (rpc/peer/peer-lane.ts).
+    // A real node redials a peer even if it has nothing to send (rpc/peer/peer-stream.ts).
     if (link.isBroken) this.#reconnect(link, host);
     if (link.isCut || this.random.chance(this.faults.lossRate)) return;
     this.simulation.schedule(this.#delayMs(link), () => {

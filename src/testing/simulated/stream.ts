@@ -8,7 +8,7 @@
 import type { NodeCore } from "../../agent/node-core.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { checkClusterId } from "../../service/cluster/meant-cluster.js";
+import { checkClusterId } from "../../service/cluster/cluster-id-check.js";
 import { maskForeignCluster } from "../../wire/call-errors.js";
 import type { CallEndpoint } from "./call-endpoint.js";
 import type { Endpoint, SimulatedNetwork } from "./network.js";

@@ -12,7 +12,7 @@
  * Invariant: the window never shrinks, and grows only to what arrives in `backlogMsMax`.
  */
 import type { Clock, Timer } from "../../common/clock.js";
-import { dataBytesMin } from "../../common/silence.js";
+import { dataBytesMin } from "../../common/idle-timeout.js";
 
 /** The counters of a socket. */
 export interface Traffic {

@@ -23,7 +23,7 @@ import { handOver } from "../../support/cluster/members.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { heldBy } from "../../support/cluster/workload.js";
-import { ProxiedNode } from "./exactly-once/fronts.js";
+import { ProxiedNode } from "./exactly-once/proxies.js";
 import { chosenOf, expectRepeats } from "./exactly-once/repeats.js";
 import { CopiesWorkload } from "./exactly-once/workload.js";
 import type { SettledAppend } from "./exactly-once/workload.js";

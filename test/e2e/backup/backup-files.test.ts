@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-place.js";
+import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-location.js";
 import { systemRandom } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import type { EmbeddedNode } from "../../../src/index.js";

@@ -8,7 +8,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-place.js";
+import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-location.js";
 import { backup } from "../../../src/cli/proglog/backup/backup.js";
 import type { BackupOptions } from "../../../src/cli/proglog/backup/backup.js";
 import { restore } from "../../../src/cli/proglog/backup/restore.js";

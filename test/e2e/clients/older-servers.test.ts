@@ -17,7 +17,7 @@ import { resolveOptions } from "../../../src/agent/options/option-sources.js";
 import type { ClientName } from "../../../src/client/core/calls.js";
 import { partsOf } from "../../../src/client/core/log-base.js";
 import { HttpClient } from "../../../src/client/http.js";
-import { ownApiVersion } from "../../../src/common/api/levels.js";
+import { ownApiVersion } from "../../../src/common/api/api-version.js";
 import { operationNames, operations } from "../../../src/common/api/operations.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
 import { ProglogError } from "../../../src/common/errors.js";

@@ -22,7 +22,7 @@ import type { TLSSocket } from "node:tls";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { ProcessContext } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/process-context.js";
 import { systemClock } from "../../../src/common/system.js";
 import { skipWithout } from "../../support/needs.js";
 

@@ -18,7 +18,7 @@ import {
   ensureCertificates,
   keepCertificates,
 } from "../../../src/cli/proglog-node/certs/cluster-certificates.js";
-import { ManualClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/manual-clock.js";
 
 const dayMs = 86_400_000;
 

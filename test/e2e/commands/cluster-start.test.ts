@@ -9,11 +9,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 
 import { runCommandLine } from "../../../src/cli/command-line.js";
-import { exitCodes } from "../../../src/cli/surroundings.js";
-import type { ProcessContext } from "../../../src/cli/surroundings.js";
+import { exitCodes } from "../../../src/cli/process-context.js";
+import type { ProcessContext } from "../../../src/cli/process-context.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
 import { noFormation, writeIdentity } from "../../../src/storage/identity.js";
-import { ManualClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/manual-clock.js";
 
 let directory: string;
 

@@ -21,7 +21,7 @@ import {
 import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { systemRandom } from "../../../src/common/system.js";
 import type { ClusterStatus } from "../../../src/service/api.js";
-import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePorts } from "../../support/cluster/ports.js";

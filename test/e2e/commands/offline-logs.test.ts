@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { ProcessContext } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/process-context.js";
 import { systemClock } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import { ask, everything } from "../../formats/answers.js";

@@ -18,7 +18,7 @@ import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { rowsUnder } from "../../repo/docs/tables.js";
 import { read } from "../../repo/tidy/tree.js";
 import { runWith } from "../../unit/cli/proglog/run-with.js";
-import { ManualClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/manual-clock.js";
 
 interface Heard {
   readonly code: number;

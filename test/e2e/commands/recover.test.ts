@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
 import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { ProcessContext } from "../../../src/cli/surroundings.js";
+import type { ProcessContext } from "../../../src/cli/process-context.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import { PeerTransport } from "../../../src/rpc/peer/peer-transport.js";

@@ -8,14 +8,14 @@ import { afterAll, expect, test } from "vitest";
 
 import { nodeOptions } from "../../../src/agent/options/options.js";
 import { runCommandLine } from "../../../src/cli/command-line.js";
+import type { ProcessContext } from "../../../src/cli/process-context.js";
 import { ChildNode } from "../../../src/cli/proglog-node/child-node.js";
-import type { ProcessContext } from "../../../src/cli/surroundings.js";
 import { asError, silent } from "../../../src/client/fetch/errors.js";
 import { HttpClient } from "../../../src/client/http.js";
-import { formatValue } from "../../../src/common/shown-value.js";
+import { formatValue } from "../../../src/common/format-value.js";
 import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { TestAuthority } from "../../support/security/certificates.js";
-import { ManualClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/manual-clock.js";
 
 const directory = mkdtempSync(join(tmpdir(), "proglog-secrets-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

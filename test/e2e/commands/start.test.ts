@@ -8,9 +8,9 @@ import { describe, expect, test } from "vitest";
 import type { RunningNode } from "../../../src/agent/running-node.js";
 import { StartError } from "../../../src/agent/start-error.js";
 import { runCommandLine } from "../../../src/cli/command-line.js";
+import type { ProcessContext } from "../../../src/cli/process-context.js";
 import type { LogTarget } from "../../../src/cli/proglog-node/log-output.js";
 import { listenForStop } from "../../../src/cli/proglog-node/stop-request.js";
-import type { ProcessContext } from "../../../src/cli/surroundings.js";
 import type { Clock } from "../../../src/common/clock.js";
 
 /** A clock whose timers only run when the test fires them. */

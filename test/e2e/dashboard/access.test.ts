@@ -13,7 +13,7 @@ import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
 import { contrastFaults } from "./contrast.js";
-import { DashboardFixture } from "./stage.js";
+import { DashboardFixture } from "./fixture.js";
 
 const shop = { name: "shop", right: "write", token: "shop-token-for-tests", logs: ["shop-*"] };
 

@@ -8,7 +8,7 @@ import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
 import { contrastFaults } from "./contrast.js";
-import { DashboardFixture } from "./stage.js";
+import { DashboardFixture } from "./fixture.js";
 
 let cluster: TestCluster;
 showLogsOnFailure(() => cluster);

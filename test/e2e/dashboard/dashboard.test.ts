@@ -17,7 +17,7 @@ import { deadlineMs, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { contrastFaults } from "./contrast.js";
-import { DashboardFixture, hostile, hostileShown } from "./stage.js";
+import { DashboardFixture, hostile, hostileShown } from "./fixture.js";
 
 const firstRow = "#records tbody tr";
 const appended = "#append [role=status]";

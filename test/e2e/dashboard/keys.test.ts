@@ -6,7 +6,7 @@ import { TestCluster } from "../../support/cluster/harness.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { contrastFaults } from "./contrast.js";
-import { DashboardFixture, hostile, hostileShown } from "./stage.js";
+import { DashboardFixture, hostile, hostileShown } from "./fixture.js";
 
 let cluster: TestCluster;
 let stage: DashboardFixture;

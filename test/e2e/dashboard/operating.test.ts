@@ -31,7 +31,7 @@ import { skipWithout } from "../../support/needs.js";
 import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
 import { brokersOf, kafkaJs } from "../kafka/kafka-cluster.js";
 import { contrastFaults } from "./contrast.js";
-import { DashboardFixture, hostile, hostileShown } from "./stage.js";
+import { DashboardFixture, hostile, hostileShown } from "./fixture.js";
 
 const shop = { name: "shop", right: "admin", token: "shop-token-for-tests", logs: ["shop-*"] };
 const group = `click stats/${hostile}`;

@@ -9,7 +9,7 @@ import type { TestCluster } from "../../support/cluster/harness.js";
 import { ask } from "../../support/cluster/http-client.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { tables } from "../../unit/kafka/invented-requests.js";
+import { tables } from "../../unit/kafka/random-requests.js";
 import {
   brokersOf,
   kafkaAddrOf,

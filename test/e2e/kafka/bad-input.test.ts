@@ -9,7 +9,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { randomRequest, tables } from "../../unit/kafka/invented-requests.js";
+import { randomRequest, tables } from "../../unit/kafka/random-requests.js";
 import { kafkaAddrOf, startKafkaCluster } from "./kafka-cluster.js";
 import { decodeResponse, encodeRequest, framed, RawClient } from "./raw-client.js";
 

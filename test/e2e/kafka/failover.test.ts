@@ -18,7 +18,7 @@ import { handOver } from "../../support/cluster/members.js";
 import { briefly, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { tables } from "../../unit/kafka/invented-requests.js";
+import { tables } from "../../unit/kafka/random-requests.js";
 import { LinkedCluster } from "../core/soak/peer-links.js";
 import { brokersOf, kafkaAddrOf, kafkaJs, kcat, needKafkaTools, python } from "./kafka-cluster.js";
 import { RawClient } from "./raw-client.js";

@@ -20,7 +20,7 @@ import { ask } from "../../support/cluster/http-client.js";
 import { calmFlags } from "../../support/cluster/members.js";
 import { briefly, report, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { ResidentPeak } from "../readers/tails/resident.js";
+import { ResidentPeak } from "../readers/tails/process-usage.js";
 
 const recordCount = Number(process.env["PROGLOG_CATCH_UP_RECORDS"] ?? 150_000);
 const isLong = recordCount >= 1_000_000;

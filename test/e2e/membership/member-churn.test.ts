@@ -26,7 +26,7 @@ import { briefly, report, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { anyOf, Workload } from "../../support/cluster/workload.js";
-import { residentMebibytes } from "../readers/tails/resident.js";
+import { residentMebibytes } from "../readers/tails/process-usage.js";
 
 /** A machine that also runs other tests needs seconds to restart a node. */
 const killEveryMs = process.env["PROGLOG_ELASTIC_ROUNDS"] === undefined ? 6_000 : 3_000;

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { Client } from "../../../src/index.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { report, until } from "../../support/cluster/poll.js";
-import { processorMs, ResidentPeak } from "../readers/tails/resident.js";
+import { processorMs, ResidentPeak } from "../readers/tails/process-usage.js";
 
 test("other keys run behind a million jobs of one key, in one queue and in a thousand", async () => {
   const cluster = new TestCluster();

@@ -12,7 +12,7 @@ import { Client } from "../../../src/client/client.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { report } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { ResidentPeak } from "./tails/resident.js";
+import { ResidentPeak } from "./tails/process-usage.js";
 
 const recordCount = 1_000_000;
 const batchCount = 5_000;

@@ -13,7 +13,7 @@ import type { NodeProcess } from "../../support/cluster/harness.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { ownProto, StubClient } from "../../support/cluster/rpc-client.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { ResidentPeak, residentMebibytes } from "./tails/resident.js";
+import { ResidentPeak, residentMebibytes } from "./tails/process-usage.js";
 
 const tailCount = 1_000;
 const recordCount = 200;

@@ -18,7 +18,12 @@ import { report, until } from "../../support/cluster/poll.js";
 import { ownProto, StubClient } from "../../support/cluster/rpc-client.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { linesOf } from "./tails/lines.js";
-import { processorMs, ResidentPeak, residentMebibytes, socketCount } from "./tails/resident.js";
+import {
+  processorMs,
+  ResidentPeak,
+  residentMebibytes,
+  socketCount,
+} from "./tails/process-usage.js";
 import { batchOf } from "./tails/surfaces.js";
 
 const perSurface = 10;

@@ -25,7 +25,7 @@ import { Reader } from "../../../src/kafka/wire/reader.js";
 import { credentialsWith } from "../../../src/wire/credentials.js";
 import { shop, shopContent, shopToken } from "../../support/security/provider.js";
 import { tokenOf } from "../../support/security/tokens.js";
-import { tables } from "../../unit/kafka/invented-requests.js";
+import { tables } from "../../unit/kafka/random-requests.js";
 import { kafkaJs } from "../kafka/kafka-cluster.js";
 import { decodeResponse, encodeRequest, framed } from "../kafka/raw-client.js";
 import { grpcRights, kafkaRights, restRights } from "./call-rights.js";

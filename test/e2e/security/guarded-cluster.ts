@@ -12,7 +12,7 @@ import type { Tables } from "../../../src/kafka/wire/messages.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { tokenOf } from "../../support/security/tokens.js";
-import { tables } from "../../unit/kafka/invented-requests.js";
+import { tables } from "../../unit/kafka/random-requests.js";
 import { RawClient } from "../kafka/raw-client.js";
 
 export type GuardedCluster = Awaited<ReturnType<typeof startGuarded>>;

@@ -10,7 +10,7 @@ import { credentialsWith } from "../../../src/wire/credentials.js";
 import { forwardedKey } from "../../../src/wire/node-connection.js";
 import { shopContent, shopToken } from "../../support/security/provider.js";
 import { tokenOf } from "../../support/security/tokens.js";
-import { tables } from "../../unit/kafka/invented-requests.js";
+import { tables } from "../../unit/kafka/random-requests.js";
 import { kafkaJs } from "../kafka/kafka-cluster.js";
 import { ask, signIn, startGuarded } from "./guarded-cluster.js";
 import type { GuardedCluster } from "./guarded-cluster.js";

@@ -14,7 +14,7 @@ import { freePort } from "../../support/cluster/ports.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { bearer, tokenOf } from "../../support/security/tokens.js";
-import { example, startFixture } from "./site.js";
+import { example, startFixture } from "./fixture.js";
 
 const [syslogNg, nginx] = ["/usr/sbin/syslog-ng", "/usr/sbin/nginx"];
 const patiently = { timeout: 60_000, interval: 100 };

@@ -4,7 +4,7 @@ import { runInNewContext } from "node:vm";
 
 import { expect, test } from "vitest";
 
-import { ManualClock } from "../../unit/client/hand-clock.js";
+import { ManualClock } from "../../unit/client/manual-clock.js";
 import { read } from "../tidy/tree.js";
 
 const script = /<script .*>([^]*)<\/script>/.exec(read("docs/guide/chat-streams.md"))?.[1] ?? "";

@@ -57,7 +57,7 @@ const http = (...names: string[]): number[] => of("http/options", ...names);
 const rpc = (...names: string[]): number[] => of("rpc/options", ...names);
 const groups = (...names: string[]): number[] => of("kafka/groups/coordinator", ...names);
 const kafka = (...names: string[]): number[] => of("kafka/connection", ...names);
-const queueTable = "machine/queues/queue-table";
+const queueTable = "state-machine/queues/queue-table";
 const kafkaShared = memoryFor("kafka", {});
 const [kafkaProduce = 0] = of("kafka/listener", "produceBytesMax");
 const u16Max = after("common/record", "u16Max = ");
@@ -67,10 +67,10 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "cursors, ": of("service/cursors/cursors", "cursorCountMax"),
   queues: of(queueTable, "queueCountMax"),
   workers: of(queueTable, "workerCountMax"),
-  schedules: of("machine/schedule-table", "scheduleCountMax"),
-  "the records of all schedules": of("machine/schedule-table", "scheduleBytesMax"),
+  schedules: of("state-machine/schedule-table", "scheduleCountMax"),
+  "the records of all schedules": of("state-machine/schedule-table", "scheduleBytesMax"),
   "erasures that aren't": of("service/cleaning/cleaning", "unfinishedMax"),
-  "erasures that are done": of("machine/cleaning-table", "doneCountMax"),
+  "erasures that are done": of("state-machine/cleaning-table", "doneCountMax"),
 
   "a batch": [appendBytesMax(options)],
   "bytes of a key, ": [u16Max],
@@ -80,11 +80,11 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "a schedule's record": of("service/schedules/schedules", "recordBytesMax"),
   "bytes of a text": of("common/api/keys", "containsBytesMax"),
 
-  "appends of a producer": of("machine/producer-list", "appendCountMax"),
-  "producers with": of("machine/producers", "producerCountMax"),
-  "producers whose": of("machine/producers", "clientCountMax"),
-  "pairs of": of("machine/producers", "clientCountMax"),
-  "idempotency keys": of("machine/producers", "keyCountMax"),
+  "appends of a producer": of("state-machine/producer-list", "appendCountMax"),
+  "producers with": of("state-machine/producers", "producerCountMax"),
+  "producers whose": of("state-machine/producers", "clientCountMax"),
+  "pairs of": of("state-machine/producers", "clientCountMax"),
+  "idempotency keys": of("state-machine/producers", "keyCountMax"),
 
   "jobs that are": of("service/queues/queues", "parkedMax"),
   "jobs that finish": [

@@ -37,7 +37,7 @@ describe("the check", () => {
     ["the client in a service", "src/service/a.ts", 'import "../client/client.js";'],
     ["a Node module in the core", "src/raft/a.ts", 'import { Buffer } from "node:buffer";'],
     ["gRPC in a service", "src/service/a.ts", 'import "@grpc/grpc-js";'],
-    ["a package in the state machine", "src/machine/a.ts", 'import "fast-check";'],
+    ["a package in the state machine", "src/state-machine/a.ts", 'import "fast-check";'],
     ["node:fs outside the disk port", "src/http/a.ts", 'import "node:fs/promises";'],
     ["node:fs elsewhere in storage", "src/storage/a.ts", 'import "node:fs";'],
     ["the real clock", "src/replica/a.ts", 'import "../common/system.js";'],

@@ -20,7 +20,7 @@ export const layers: Readonly<Record<string, number>> = {
   wire: 1,
   observability: 1,
   client: 2,
-  machine: 2,
+  "state-machine": 2,
   dashboard: 3,
   replica: 3,
   service: 4,
@@ -41,7 +41,16 @@ const top = "src";
 const allowedOnly: Readonly<Record<string, readonly string[]>> = {
   client: ["gen", "wire", "common"],
   dashboard: ["client", "common"],
-  service: ["replica", "machine", "raft", "storage", "security", "observability", "wire", "common"],
+  service: [
+    "replica",
+    "state-machine",
+    "raft",
+    "storage",
+    "security",
+    "observability",
+    "wire",
+    "common",
+  ],
 };
 
 /** An import that only some files may have. */
@@ -64,7 +73,7 @@ const restrictions: readonly Restriction[] = [
   {
     // Checksums and hashes are pure functions, so the state machine may import them.
     imports: /^(?!node:(zlib|crypto)$)[^.]/,
-    allowedIn: (path) => !within("src/machine/")(path),
+    allowedIn: (path) => !within("src/state-machine/")(path),
     reason: "the state machine imports only checksums and hashes from outside src",
   },
   {

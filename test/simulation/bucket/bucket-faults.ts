@@ -8,7 +8,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { BucketRequest, BucketVerdict } from "../../../src/testing/simulated/bucket.js";
 import type { World } from "../world.js";
 import type { BucketPlan } from "./plan.js";
-import type { SharedStore } from "./site.js";
+import type { SharedStore } from "./shared-store.js";
 
 /** Share of the requests of a restore or of a later cluster that fail. */
 const guestFaultRate = 0.02;

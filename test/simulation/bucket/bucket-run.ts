@@ -4,8 +4,8 @@
  * bucket as it was at a random step of the faults, and in some seeds beside the living original.
  */
 import { sleep } from "../../../src/common/clock.js";
-import { StateMachine } from "../../../src/machine/state-machine.js";
-import type { Input } from "../../../src/machine/state-machine.js";
+import { StateMachine } from "../../../src/state-machine/state-machine.js";
+import type { Input } from "../../../src/state-machine/state-machine.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { readHeader } from "../../../src/storage/frame.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
@@ -15,13 +15,13 @@ import type { World } from "../world.js";
 import { BucketFaults } from "./bucket-faults.js";
 import { ClusterObjects } from "./cluster-objects.js";
 import { Copy } from "./copy.js";
-import { decay } from "./decay.js";
-import { RestoredCluster } from "./heir.js";
-import type { RestoredClusterParts } from "./heir.js";
+import { decay } from "./object-loss.js";
 import type { BucketPlan, Mishap } from "./plan.js";
+import { RestoredCluster } from "./restored-cluster.js";
+import type { RestoredClusterParts } from "./restored-cluster.js";
 import { Restores } from "./restores.js";
 import type { StillSource } from "./restores.js";
-import { SharedStore } from "./site.js";
+import { SharedStore } from "./shared-store.js";
 
 /** As it is before any run watches it. */
 const plainApply = Reflect.get(StateMachine.prototype, "apply");

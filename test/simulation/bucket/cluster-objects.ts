@@ -11,7 +11,7 @@ import { segmentPath } from "../../../src/storage/commit-log/segment.js";
 import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
 import type { World } from "../world.js";
 import { baseFolderOf, journalEntriesOf, reachOf } from "./contents.js";
-import type { SharedStore } from "./site.js";
+import type { SharedStore } from "./shared-store.js";
 
 export class ClusterObjects {
   /** Empty once the cluster is lost. */

@@ -2,25 +2,25 @@
  * Copies of the nodes run on a network of their own, with the original's id and bucket, and both
  * clusters take writes. All nodes are copied, because only a leader uses the bucket.
  *
- * The copy may delete nothing that the original needs (site.ts). A restore may refuse two
+ * The copy may delete nothing that the original needs (shared-store.ts). A restore may refuse two
  * histories, but whatever it returns is one of them at one entry. Once the copy's objects are
  * deleted, the original's backup must catch up, and a restore must give its records.
  */
 import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.js";
-import type { StateMachine } from "../../../src/machine/state-machine.js";
 import { silentLogger } from "../../../src/observability/logger.js";
+import type { StateMachine } from "../../../src/state-machine/state-machine.js";
 import { allSegments } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
 import { SimulatedNode } from "../../../src/testing/simulated/node.js";
 import type { World } from "../world.js";
+import { backgroundLog, BackgroundWriter } from "./background-writer.js";
 import type { BucketRun } from "./bucket-run.js";
-import { killLeader } from "./decay.js";
-import { concerns } from "./excuses.js";
+import { concerns } from "./expected-failures.js";
+import { killLeader } from "./object-loss.js";
 import type { Restores } from "./restores.js";
-import { backgroundLog, BackgroundWriter } from "./scribe.js";
-import { copyPrefix } from "./site.js";
+import { copyPrefix } from "./shared-store.js";
 
 export class Copy {
   readonly #world: World;

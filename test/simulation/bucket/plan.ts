@@ -26,7 +26,7 @@ export interface BucketPlan {
   readonly mishap?: Mishap;
 }
 
-/** See decay.ts and copy.ts. */
+/** See object-loss.ts and copy.ts. */
 export type Mishap = "decay" | "copy";
 
 export const bucketAddress = "s3://simulated/proglog";

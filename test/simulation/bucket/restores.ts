@@ -19,15 +19,15 @@ import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints
 import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
 import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
+import { toolOn } from "../disaster-recovery/offline-tool.js";
 import { wholeBytes } from "../durable-image.js";
 import type { Ledger } from "../model/ledger.js";
-import { toolOn } from "../succession/offline-tool.js";
 import type { World } from "../world.js";
 import { journalEntriesOf, reachOf, storedBytes } from "./contents.js";
-import { concerns } from "./excuses.js";
-import type { RestoredClusterParts } from "./heir.js";
+import { concerns } from "./expected-failures.js";
+import type { RestoredClusterParts } from "./restored-cluster.js";
 import { differenceOf, heldRecords, logsOf } from "./restored.js";
-import type { SharedStore } from "./site.js";
+import type { SharedStore } from "./shared-store.js";
 
 /** The original cluster after one of its entries. */
 export interface Past {

@@ -5,6 +5,7 @@
 import { property, assert as assertProperty, integer } from "fast-check";
 import { describe, expect, test } from "vitest";
 
+import { anomalies } from "./anomalies.js";
 import { check } from "./check.js";
 import { HistoryRecorder, historyFrom, textOf } from "./history.js";
 import type {
@@ -15,7 +16,6 @@ import type {
   ReadOperation,
   ReadResult,
 } from "./history.js";
-import { anomalies } from "./lies.js";
 import { RandomHistory } from "./random-history.js";
 import { Chance } from "./random.js";
 import type { Violation, ViolationKind } from "./violations.js";

@@ -13,9 +13,9 @@ import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import { spoilingClasses } from "../plan.js";
 import type { Plan } from "../plan.js";
 import type { World } from "../world.js";
+import { breakMinority, withFaultyMinority } from "./faulty-minority.js";
 import { fillDisks, withFillingDisks } from "./filling-disks.js";
 import { SteadyWork } from "./steady-work.js";
-import { breakMinority, withFaultyMinority } from "./troubled-minority.js";
 
 /** The longest gap for each voter with a fault, because each of them may get the lead once. */
 const gapMsPerFault = 30_000;

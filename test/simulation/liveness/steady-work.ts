@@ -1,7 +1,7 @@
 /** A program that keeps appending and running jobs, with a client's default timeouts. */
 import { InternalClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";

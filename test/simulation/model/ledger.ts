@@ -8,9 +8,9 @@
 import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { decodeBatch } from "../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
-import { CursorTable } from "../../../src/machine/cursor-table.js";
-import type { CursorAnswer, CursorChange } from "../../../src/machine/cursor-table.js";
-import { StateMachine } from "../../../src/machine/state-machine.js";
+import { CursorTable } from "../../../src/state-machine/cursor-table.js";
+import type { CursorAnswer, CursorChange } from "../../../src/state-machine/cursor-table.js";
+import { StateMachine } from "../../../src/state-machine/state-machine.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";

@@ -3,8 +3,8 @@
  * random, and each feature checks its promises against what really happened (ledger.ts).
  */
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import { writeFillerLog } from "../disk-space/filler-log.js";
 import type { FinalLog } from "../history/history.js";
-import { writeFillerLog } from "../room/ballast.js";
 import type { World } from "../world.js";
 import { appends } from "./appends.js";
 import { atomic } from "./atomic/atomic.js";

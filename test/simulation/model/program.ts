@@ -7,7 +7,7 @@ import { setMaxListeners } from "node:events";
 import type { ClientLog } from "../../../src/client/grpc/client-log.js";
 import { InternalClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../src/client/core/open-calls.js";
+import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.js";
 import { HttpClient } from "../../../src/client/http.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";

@@ -17,7 +17,7 @@ export const bucketMutants: readonly Mutant[] = [
     name: "bucket-sweep-ignores-uploads-under-way",
     rule: "R-B1",
     why: "an erasure's rewrite of evicted segments loses its only copy",
-    file: "src/service/bucket/survey.ts",
+    file: "src/service/bucket/scan.ts",
     find: "listed.filter((name) => !offloading.underWay.has(name))",
     replace: "listed",
     needs: ({ model, bucket }) =>
@@ -70,7 +70,7 @@ export const bucketMutants: readonly Mutant[] = [
     name: "bucket-keeps-orphans",
     rule: "R-B3",
     why: "each upload whose answer was lost stays for ever",
-    file: "src/service/bucket/survey.ts",
+    file: "src/service/bucket/scan.ts",
     find: "if (notes.isOfThisTerm(name)) found.needless.push(name);",
     replace: "if (notes.isOfThisTerm(name)) continue;",
   },

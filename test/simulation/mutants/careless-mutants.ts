@@ -71,7 +71,7 @@ export const carelessMutants: readonly Mutant[] = [
     name: "careless-progress-is-ahead-of-its-batch",
     rule: "R-L3",
     why: "a program that saves its progress skips the records of a batch that is still filling",
-    file: "src/client/core/loops/record-lists.ts",
+    file: "src/client/core/consumers/record-batcher.ts",
     find: "if (list.length === 0) {",
     replace:
       "if (this.#progress !== undefined) this.#terms.onProgress(this.#progress); if (list.length === 0) {",

@@ -1,6 +1,6 @@
 /**
- * Planted bugs in the code around the core (src/replica, src/machine, src/service): proposals,
- * reads, the outbox, checkpoints, snapshots, the state machine and the services.
+ * Planted bugs in the code around the core (src/replica, src/state-machine, src/service):
+ * proposals, reads, the outbox, checkpoints, snapshots, the state machine and the services.
  */
 import type { Mutant } from "./mutant.js";
 import { keepNothing } from "./tunings.js";
@@ -77,7 +77,7 @@ export const hostMutants: readonly Mutant[] = [
     name: "condition-looked-at-when-proposed",
     rule: "R-C6",
     why: "a condition is checked when the append arrives, and no longer holds when it is applied",
-    file: "src/machine/state-machine.ts",
+    file: "src/state-machine/state-machine.ts",
     find: "if (expectedOffset !== undefined && expectedOffset !== offset) {",
     replace: "if (expectedOffset !== undefined && expectedOffset < 0) {",
     also: [
@@ -95,7 +95,7 @@ export const hostMutants: readonly Mutant[] = [
     name: "conditions-count-dropped-records",
     rule: "R-C6",
     why: "an expected offset is compared with a wrong one, because refused records count",
-    file: "src/machine/state-machine.ts",
+    file: "src/state-machine/state-machine.ts",
     find: "const actualOffset = offset + condition.firstRecord - droppedCount;",
     replace: "const actualOffset = offset + condition.firstRecord;",
     needs: ({ clients, link }) =>
@@ -129,7 +129,7 @@ export const hostMutants: readonly Mutant[] = [
     name: "snapshot-keeps-the-log-on-disk",
     rule: "R-S2",
     why: "disk and memory differ, and entries of another history come back",
-    file: "src/replica/snapshot/snapshot-installing.ts",
+    file: "src/replica/snapshot/snapshot-installer.ts",
     find: "if (!snapshot.keepsSuffix) {",
     replace: "if (!snapshot.keepsSuffix && snapshot.index < 0) {",
     needs: ({ faults, options }) =>
@@ -139,7 +139,7 @@ export const hostMutants: readonly Mutant[] = [
     name: "two-transfers-in-one-place",
     rule: "R-S4",
     why: "a snapshot is fetched into the files of another snapshot, which is being installed",
-    file: "src/replica/snapshot/snapshot-installing.ts",
+    file: "src/replica/snapshot/snapshot-installer.ts",
     find: "this.#installing !== undefined || this.#isRefused",
     replace: "this.#isRefused",
     tuning: [
@@ -156,7 +156,7 @@ export const hostMutants: readonly Mutant[] = [
     name: "producers-left-out-of-the-checkpoint",
     rule: "R-S1",
     why: "a retry after a restart, or on a node built from a snapshot, is appended again",
-    file: "src/machine/state-machine.ts",
+    file: "src/state-machine/state-machine.ts",
     find: "producers: this.#producers.states(),",
     replace: "producers: [],",
   },

@@ -69,7 +69,7 @@ export const livenessMutants: readonly Mutant[] = [
     name: "one-full-voter-stops-appends",
     rule: "R-E15",
     why: "appends are refused although a majority has room",
-    file: "src/raft/room.ts",
+    file: "src/raft/disk-space.ts",
     find: "if (hasQuorum(configuration.voters, stores)) return [];",
     replace: "",
     needs: ({ fillsDisks }) => fillsDisks === true,

@@ -3,15 +3,16 @@
  *
  * Each one is a bug that real systems have shipped. A bug that only an assertion on the same line
  * could notice isn't worth planting, and neither is one that only a unit test finds. Bugs are never
- * planted in the project itself, only in a bundle (see workshop.ts).
+ * planted in the project itself, only in a bundle (see mutant-runner.ts).
  */
 import type { FamilyName } from "../families.js";
+import { adverseConditionMutants } from "./adverse-condition-mutants.js";
 import { atomicMutants } from "./atomic-mutants.js";
-import { adverseConditionMutants } from "./bad-day-mutants.js";
 import { bucketMutants } from "./bucket-mutants.js";
 import { carelessMutants } from "./careless-mutants.js";
-import { consistencyCheckMutants } from "./comparison-mutants.js";
+import { consistencyCheckMutants } from "./consistency-check-mutants.js";
 import { coreMutants } from "./core-mutants.js";
+import { diskSpaceMutants } from "./disk-space-mutants.js";
 import { hostMutants } from "./host-mutants.js";
 import { httpMutants } from "./http-mutants.js";
 import { kafkaMutants } from "./kafka-mutants.js";
@@ -24,7 +25,6 @@ import { crashMutants, eventMutants, jobMutants, queueMutants } from "./queue-mu
 import { removalMutants } from "./removal-mutants.js";
 import { restoreMutants } from "./restore-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
-import { diskSpaceMutants } from "./room-mutants.js";
 import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
 import { transactionMutants } from "./transaction-mutants.js";

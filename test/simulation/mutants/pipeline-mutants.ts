@@ -40,7 +40,7 @@ export const pipelineMutants: readonly Mutant[] = [
     needs: favoursChains,
     rule: "R-C6",
     why: "an append overtakes the one before it, which was refused or lost",
-    file: "src/machine/producers.ts",
+    file: "src/state-machine/producers.ts",
     find: "return last?.sequence !== sequence - 1 || last.count === 0;",
     replace: "return false;",
   },

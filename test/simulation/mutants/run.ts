@@ -10,11 +10,11 @@ import { parseArgs } from "node:util";
 
 import { planOf, runOf } from "../families.js";
 import { cachedKills, cacheKill } from "./kill-cache.js";
+import { MutantRunner } from "./mutant-runner.js";
+import type { Trial } from "./mutant-runner.js";
 import { mutants } from "./mutants.js";
 import { editsOf } from "./mutant.js";
 import type { Edit, Mutant } from "./mutant.js";
-import { MutantRunner } from "./workshop.js";
-import type { Trial } from "./workshop.js";
 
 const help = `Usage: npm run test:mutants -- [options]
 

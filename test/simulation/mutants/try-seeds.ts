@@ -6,7 +6,7 @@
 import { Simulation as CoreSimulation } from "../../unit/raft/simulation.js";
 import { runSeed } from "../run.js";
 import { RaftLogSchedule } from "../../unit/storage/raft-log/raft-log-schedule.js";
-import type { Trial, TrialResult } from "./workshop.js";
+import type { Trial, TrialResult } from "./mutant-runner.js";
 
 /**
  * Runs a random schedule of cores alone. An error of its checker starts with the name of the

@@ -7,9 +7,9 @@
  */
 import { InternalClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../src/client/core/open-calls.js";
 import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
 import type { From } from "../../../src/client/core/options/read-options.js";
+import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";

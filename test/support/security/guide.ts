@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { plainCaller } from "../../../src/common/caller.js";
 import { systemClock as clock } from "../../../src/common/system.js";
 import { Access } from "../../../src/security/access.js";
-import type { Permissions } from "../../../src/security/pass.js";
+import type { Permissions } from "../../../src/security/permissions.js";
 import { SignedTokens } from "../../../src/security/signed-tokens.js";
 import { read } from "../../repo/tidy/tree.js";
 

@@ -16,7 +16,7 @@ import { Access } from "../../../src/security/access.js";
 import { explainAccess } from "../../../src/service/explain/access-findings.js";
 import { newKey, startProvider } from "../../support/security/provider.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 
 // As on a machine whose only way out is a proxy, and whose name server is silent.
 vi.mock("node:dns/promises", () => ({ lookup: async () => new Promise(() => undefined) }));

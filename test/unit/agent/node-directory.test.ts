@@ -9,7 +9,7 @@ import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { StartError } from "../../../src/agent/start-error.js";
 import { systemRandom } from "../../../src/common/system.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { DiskError } from "../../../src/storage/disk/disk.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";

@@ -1,6 +1,7 @@
 /**
  * A node whose data is damaged becomes a new member in the same cluster, but only after the others
- * have removed the damaged one. The simulator damages whole clusters (test/simulation/damages.ts).
+ * have removed the damaged one. The simulator damages whole clusters
+ * (test/simulation/disk-damage.ts).
  */
 import { expect, test } from "vitest";
 
@@ -16,7 +17,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
 import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import { answering } from "../service/calls.js";
-import { append, configurationEntry, openLog } from "../storage/raft-log/raft-log-bench.js";
+import { append, configurationEntry, openLog } from "../storage/raft-log/raft-log-fixture.js";
 import { manualClock, quickDisk, settled } from "../storage/simulated.js";
 
 const damage = new DamageError("raft/1.raft", 4096, "a frame is damaged");

@@ -9,7 +9,7 @@ import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { openSecurity, watchCertificate } from "../../../src/agent/security.js";
 import { savedIn, shortLived, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 
 const minuteMs = 60_000;
 const dayMs = 86_400_000;

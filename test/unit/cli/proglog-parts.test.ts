@@ -17,7 +17,7 @@ import { explanationLines } from "../../../src/cli/proglog/status.js";
 import { tableLines } from "../../../src/cli/proglog/table.js";
 import type { Explanation, MemberStatus } from "../../../src/client/grpc/cluster-admin.js";
 import { systemClock } from "../../../src/common/system.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 
 async function* chunksOf(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {
   yield* chunks;

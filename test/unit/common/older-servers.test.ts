@@ -1,7 +1,7 @@
 /** A request is refused, and never sent, if a server would ignore a part of it. */
 import { expect, test } from "vitest";
 
-import { ownApiVersion } from "../../../src/common/api/levels.js";
+import { ownApiVersion } from "../../../src/common/api/api-version.js";
 import { logSettings } from "../../../src/common/api/log-settings.js";
 import { sendUnlessOlder } from "../../../src/common/api/older-servers.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
@@ -11,7 +11,7 @@ import type { ErrorCode } from "../../../src/common/errors.js";
 import { suitsUnversionedServer } from "../../../src/common/api/release-probes.js";
 import { bindings } from "../../../src/wire/bindings.js";
 import { oneOf, selectionToWire } from "../../../src/wire/queues.js";
-import { manualHttp } from "../client/fetch/http-desk.js";
+import { manualHttp } from "../client/fetch/manual-http.js";
 
 const queue = { log: "jobs", name: "q" };
 const refused = { code: "unsafe-change", outcome: "not_applied", retryable: false };

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { errorKinds } from "../../../src/dashboard/data/error-kinds.js";
 import { copyOf } from "../../../src/dashboard/data/job-copy.js";
 import type { ShownRecord } from "../../../src/dashboard/data/record-text.js";
-import { scanSchedules } from "../../../src/dashboard/data/schedule-survey.js";
+import { scanSchedules } from "../../../src/dashboard/data/schedule-scan.js";
 import { cachedEventsMax, readEvents, trendsOf } from "../../../src/dashboard/data/trends.js";
 
 const period = { spanMs: 3000, stepMs: 1000 };

@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { randomFrom } from "../storage/simulated.js";
 import { clusterId, GatewayWorld } from "./gateway-world.js";
 import type { FakeMember } from "./gateway-world.js";

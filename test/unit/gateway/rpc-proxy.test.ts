@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { Upstream } from "../../../src/gateway/members.js";
 import { RpcProxy } from "../../../src/gateway/rpc-proxy.js";
 import type { RpcProxyParts } from "../../../src/gateway/rpc-proxy.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { eventually } from "../http/harness.js";
 
 /** A member that sends its name, then echoes, and never closes a connection by itself. */

@@ -12,7 +12,7 @@ import { GatewayMembers } from "../../../src/gateway/members.js";
 import type { ReadOptions } from "../../../src/service/api.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { anybody } from "../service/calls.js";
 import { GatewayWorld } from "./gateway-world.js";
 

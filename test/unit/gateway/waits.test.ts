@@ -13,7 +13,7 @@ import { KnownBounds } from "../../../src/gateway/known-bounds.js";
 import { GatewayLog } from "../../../src/gateway/log.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { randomFrom } from "../storage/simulated.js";
 import { GatewayWorld } from "./gateway-world.js";
 

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 
 import { AppendSlots } from "../../../src/http/request/append-slots.js";
 import { refusedWith } from "../../support/refused.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import {
   call,
   eventually,

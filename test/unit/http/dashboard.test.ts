@@ -13,9 +13,10 @@ import { describe, expect, test } from "vitest";
 import { assetsModule } from "../../../scripts/dashboard.js";
 import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
 import { queueDefaults } from "../../../src/common/api/queue-settings.js";
+import { dashboardOf, healthOf } from "../../../src/dashboard/data/cluster-health.js";
+import { logRows, queueConcerns } from "../../../src/dashboard/data/concerns.js";
 import { unreadAt } from "../../../src/service/cursors/unread.js";
 import { dashboardAssets } from "../../../src/gen/dashboard-assets.js";
-import { logRows, queueConcerns } from "../../../src/dashboard/data/attention.js";
 import { formatted, pageOf, recordOf, visible } from "../../../src/dashboard/data/record-text.js";
 import {
   latencyOf,
@@ -26,7 +27,6 @@ import {
   withPoint,
 } from "../../../src/dashboard/data/samples.js";
 import type { Point } from "../../../src/dashboard/data/samples.js";
-import { dashboardOf, healthOf } from "../../../src/dashboard/data/verdict.js";
 import { Access } from "../../../src/security/access.js";
 import { filesUnder, read, root } from "../../repo/tidy/tree.js";
 import { accessContent, bearer } from "../../support/security/tokens.js";

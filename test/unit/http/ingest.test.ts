@@ -9,7 +9,7 @@ import { ProglogError } from "../../../src/common/errors.js";
 import type { HttpOptions } from "../../../src/http/options.js";
 import { Access } from "../../../src/security/access.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import {
   call,
   eventually,

@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { systemBudget, systemClock } from "../../../src/common/system.js";
 import { eventBatches } from "../../../src/http/response/event-source.js";
 import { outvoted } from "../../../src/replica/refusals.js";
-import { ManualClock, turns } from "../client/hand-clock.js";
+import { ManualClock, turns } from "../client/manual-clock.js";
 import { manualClock } from "../storage/simulated.js";
 import {
   call,

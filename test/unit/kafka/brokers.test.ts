@@ -8,7 +8,7 @@ import { plainCaller } from "../../../src/common/caller.js";
 import { Brokers } from "../../../src/kafka/brokers.js";
 import { Session } from "../../../src/kafka/session.js";
 import type { ApiVersionRanges, SessionApi } from "../../../src/kafka/session.js";
-import { tablesWith } from "./invented-requests.js";
+import { tablesWith } from "./random-requests.js";
 
 interface World {
   readonly self?: string;

@@ -16,7 +16,7 @@ import { bytes, int8, list } from "../../../src/kafka/wire/types.js";
 import { Access } from "../../../src/security/access.js";
 import { encodeRequest, framed } from "../../e2e/kafka/raw-client.js";
 import { accessContent } from "../../support/security/tokens.js";
-import { ManualClock, turns } from "../client/hand-clock.js";
+import { ManualClock, turns } from "../client/manual-clock.js";
 
 const kibibyte = 1024;
 const messages = {

@@ -9,7 +9,7 @@ import { decodeRequest, encodeResponse } from "../../../src/kafka/wire/messages.
 import { itemCountMax, MalformedError } from "../../../src/kafka/wire/reader.js";
 import { bytes, list, struct } from "../../../src/kafka/wire/types.js";
 import { decodeResponse, encodeRequest } from "../../e2e/kafka/raw-client.js";
-import { randomRequest, tables } from "./invented-requests.js";
+import { randomRequest, tables } from "./random-requests.js";
 import { damaged, forSeeds, fuzzing, randomBytes } from "./records/seeds.js";
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");

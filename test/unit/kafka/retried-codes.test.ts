@@ -3,9 +3,9 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { present } from "../../../src/common/assert.js";
 import { ProglogError } from "../../../src/common/errors.js";
+import { supportedApis } from "../../../src/kafka/api-versions.js";
 import type { Api } from "../../../src/kafka/api.js";
 import { Brokers } from "../../../src/kafka/brokers.js";
-import { supportedApis } from "../../../src/kafka/offer.js";
 import { retriedCodes, withRetriedCodes } from "../../../src/kafka/retried-codes.js";
 import { codes } from "../../../src/kafka/wire/codes.js";
 import { uuid } from "../../../src/kafka/wire/types.js";
@@ -14,7 +14,7 @@ import { TestCluster } from "../../../src/testing/index.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { batchOf, recordWith } from "../../support/kafka-batches.js";
 import { subscription } from "./group-node.js";
-import { randomRequest, tables } from "./invented-requests.js";
+import { randomRequest, tables } from "./random-requests.js";
 import { anyCall } from "./records/record-node.js";
 
 type Node = TestCluster["nodes"][number];

@@ -11,7 +11,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { openTracer } from "../../../src/agent/tracer.js";
 import type { TracedRequest, Tracer } from "../../../src/observability/tracing.js";
 import { chained } from "../../support/security/certificates.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { TraceCollector } from "./trace-collector.js";
 
 /** A clock whose wall time can be changed without the other. */

@@ -10,8 +10,8 @@ import { randomInteger } from "../../../src/common/random.js";
 import type { Random } from "../../../src/common/random.js";
 import { raftDefaults } from "../../../src/raft/index.js";
 import type { ConfigurationChange, Message } from "../../../src/raft/index.js";
+import { LeaderChurn } from "./leader-churn.js";
 import { configurationOf, member, Network } from "./network.js";
-import { LeaderChurn } from "./reigns.js";
 
 /** A small random generator (mulberry32), so that a seed means the same run everywhere. */
 export function seededRandom(seed: number): Random {

@@ -4,9 +4,9 @@
  */
 import { expect, test } from "vitest";
 
-import type { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Entry } from "../../../src/raft/index.js";
 import { Applier } from "../../../src/replica/applier.js";
+import type { StateMachine } from "../../../src/state-machine/state-machine.js";
 import { manualClock, settled } from "../storage/simulated.js";
 import type { ManualClock } from "../storage/simulated.js";
 

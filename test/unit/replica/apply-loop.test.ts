@@ -10,7 +10,7 @@ import type { Entry, Message } from "../../../src/raft/index.js";
 import { frameOf } from "../../../src/replica/entry-frame.js";
 import type { ReplicaParts } from "../../../src/replica/loop.js";
 import { Replica } from "../../../src/replica/replica.js";
-import { ReadLatency } from "../../../src/storage/disk/read-ages.js";
+import { ReadLatency } from "../../../src/storage/disk/read-latency.js";
 import { seededRandom, testReplicaOptions, until } from "./replica-net.js";
 
 const members = ["follower", "one", "other"].map((id) => ({

@@ -5,7 +5,7 @@ import { Checkpointer } from "../../../src/replica/checkpointer.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
-import { EntryLocations } from "../../../src/storage/raft-log/entry-places.js";
+import { EntryLocations } from "../../../src/storage/raft-log/entry-locations.js";
 import type { RaftLogStore } from "../../../src/storage/raft-log/raft-log.js";
 import { settled } from "../storage/simulated.js";
 

@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
-import { encodeAppends, encodeSettings } from "../../../src/machine/command.js";
 import type { Entry, Member } from "../../../src/raft/index.js";
 import {
   decodeEntries,
@@ -12,6 +11,7 @@ import {
   numberCommand,
   parseConfiguration,
 } from "../../../src/replica/entry-frame.js";
+import { encodeAppends, encodeSettings } from "../../../src/state-machine/command.js";
 import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
 
 const member: Member = { id: "n1", name: "é", rpcAddr: "127.0.0.1:1", httpAddr: "127.0.0.1:2" };

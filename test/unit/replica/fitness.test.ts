@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 
 import { readingOf } from "../../../src/agent/node-metrics.js";
 import { Metrics } from "../../../src/observability/metrics.js";
-import { ReadLatency } from "../../../src/storage/disk/read-ages.js";
+import { ReadLatency } from "../../../src/storage/disk/read-latency.js";
 import type { TestCluster, TestNode } from "../../../src/testing/index.js";
 import { diskOf, simulatedOf, tunedCluster } from "../../support/tuned-cluster.js";
 import { coreOf } from "../service/cleaning/world.js";

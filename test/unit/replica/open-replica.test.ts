@@ -14,8 +14,8 @@ import { DamageError } from "../../../src/storage/damage.js";
 import type { Disk } from "../../../src/storage/disk/disk.js";
 import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
 import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.js";
-import { add, openCommitLog, smallLog } from "../storage/commit-log/commit-log-bench.js";
-import { append, openLog } from "../storage/raft-log/raft-log-bench.js";
+import { add, openCommitLog, smallLog } from "../storage/commit-log/commit-log-fixture.js";
+import { append, openLog } from "../storage/raft-log/raft-log-fixture.js";
 import { manualClock, quickDisk, randomFrom } from "../storage/simulated.js";
 import { testReplicaOptions } from "./replica-net.js";
 

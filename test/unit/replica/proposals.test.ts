@@ -5,16 +5,16 @@ import { beforeEach, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords } from "../../../src/common/record.js";
+import { Proposals } from "../../../src/replica/proposals.js";
+import type { Appended } from "../../../src/replica/proposals.js";
+import { refusalError } from "../../../src/replica/refusals.js";
 import {
   conditionBytesMax,
   conditionBytesOf,
   decodeConditions,
-} from "../../../src/machine/command.js";
-import type { Append } from "../../../src/machine/command.js";
-import type { Applied, AppliedPart } from "../../../src/machine/state-machine.js";
-import { Proposals } from "../../../src/replica/proposals.js";
-import type { Appended } from "../../../src/replica/proposals.js";
-import { refusalError } from "../../../src/replica/refusals.js";
+} from "../../../src/state-machine/command.js";
+import type { Append } from "../../../src/state-machine/command.js";
+import type { Applied, AppliedPart } from "../../../src/state-machine/state-machine.js";
 import { framePreamble, readHeader } from "../../../src/storage/frame.js";
 import { manualClock } from "../storage/simulated.js";
 import type { ManualClock } from "../storage/simulated.js";

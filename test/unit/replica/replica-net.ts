@@ -18,7 +18,7 @@ import type {
   SnapshotPart,
   SnapshotRequest,
 } from "../../../src/replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiver } from "../../../src/replica/snapshot/snapshot-receiving.js";
+import { SnapshotReceiver } from "../../../src/replica/snapshot/snapshot-receiver.js";
 import type { Transport } from "../../../src/replica/transport.js";
 import type { Checkpoint, CheckpointStore } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";

@@ -4,8 +4,8 @@
 import { afterEach, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
-import { tableEntries } from "../../../src/machine/table.js";
 import { Replica } from "../../../src/replica/replica.js";
+import { tableEntries } from "../../../src/state-machine/table.js";
 import { ReplicaNet, append, texts, until } from "./replica-net.js";
 
 let net: ReplicaNet;

@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 
 import { present } from "../../../src/common/assert.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import { encodeAtomic } from "../../../src/machine/command.js";
 import { noteDropped } from "../../../src/restore/dropped-entries.js";
-import { LogExtents } from "../../../src/restore/held-logs.js";
+import { LogExtents } from "../../../src/restore/log-extents.js";
 import { recover } from "../../../src/restore/recover.js";
 import { restore } from "../../../src/restore/restore.js";
 import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
+import { encodeAtomic } from "../../../src/state-machine/command.js";
 import { BackupReader } from "../../../src/storage/backup-file.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";

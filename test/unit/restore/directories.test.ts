@@ -3,22 +3,22 @@ import { Readable } from "node:stream";
 
 import { describe, expect, test } from "vitest";
 
-import { encodeCommand } from "../../../src/machine/command.js";
 import type { Entry } from "../../../src/raft/index.js";
-import { whyNotBefore } from "../../../src/restore/dropped-entries.js";
 import {
   bootstrapCluster,
   bootstrapState,
   unlimitedRetention,
   whileLocked,
-} from "../../../src/restore/founding.js";
-import { entriesAfter, logEnd } from "../../../src/restore/held-entries.js";
+} from "../../../src/restore/bootstrap.js";
+import { whyNotBefore } from "../../../src/restore/dropped-entries.js";
 import { spareBytes } from "../../../src/restore/offline-logs.js";
 import { recover } from "../../../src/restore/recover.js";
 import { replayed } from "../../../src/restore/replay.js";
-import { RestoreSpace } from "../../../src/restore/restore-room.js";
+import { RestoreSpace } from "../../../src/restore/restore-space.js";
 import { restore } from "../../../src/restore/restore.js";
 import type { RestoreParts } from "../../../src/restore/restore.js";
+import { entriesAfter, logEnd } from "../../../src/restore/stored-entries.js";
+import { encodeCommand } from "../../../src/state-machine/command.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { logDirectory, segmentPath } from "../../../src/storage/commit-log/segment.js";
 import { DamageError } from "../../../src/storage/damage.js";
@@ -28,9 +28,9 @@ import { readIdentity } from "../../../src/storage/identity.js";
 import { findRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
+import { append, openLog } from "../storage/raft-log/raft-log-fixture.js";
 import { manualClock, quickDisk } from "../storage/simulated.js";
-import { append, openLog } from "../storage/raft-log/raft-log-bench.js";
-import { firstState, recordAt } from "./bucket/steps/backup-bench.js";
+import { firstState, recordAt } from "./bucket/steps/backup-fixture.js";
 
 type QuickDisk = ReturnType<typeof quickDisk>;
 

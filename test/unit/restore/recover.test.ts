@@ -9,20 +9,20 @@ import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { recover } from "../../../src/restore/recover.js";
 import type { Recovered, RecoverParts } from "../../../src/restore/recover.js";
 import { Replay } from "../../../src/restore/replay.js";
-import {
-  compare,
-  isFurther,
-  nodeReportOf,
-  parseNodeReports,
-} from "../../../src/restore/survivors.js";
-import type { NodeReport } from "../../../src/restore/survivors.js";
 import { nodeOptions } from "../../../src/agent/options/options.js";
 import { droppedLines, verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";
 import { present } from "../../../src/common/assert.js";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
-import { encodeCommand } from "../../../src/machine/command.js";
-import { saveOutvoted } from "../../../src/service/comparing/outvoted-file.js";
+import {
+  compare,
+  isFurther,
+  nodeReportOf,
+  parseNodeReports,
+} from "../../../src/restore/surviving-nodes.js";
+import type { NodeReport } from "../../../src/restore/surviving-nodes.js";
+import { saveOutvoted } from "../../../src/service/consistency-check/outvoted-file.js";
+import { encodeCommand } from "../../../src/state-machine/command.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { DiskError, readWholeFile, writeAll } from "../../../src/storage/disk/disk.js";

@@ -6,8 +6,8 @@ import { expect, test } from "vitest";
 import { present } from "../../../src/common/assert.js";
 import { formatFor } from "../../../src/common/formats.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import { unlimitedRetention } from "../../../src/restore/founding.js";
-import { replacing } from "../../../src/restore/new-numbers.js";
+import { replacing } from "../../../src/restore/advance-counters.js";
+import { unlimitedRetention } from "../../../src/restore/bootstrap.js";
 import { syncBytes } from "../../../src/restore/offline-logs.js";
 import { restore } from "../../../src/restore/restore.js";
 import { BackupReader, BackupWriter } from "../../../src/storage/backup-file.js";
@@ -16,7 +16,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
 import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import { manualClock, quickDisk } from "../storage/simulated.js";
-import { clusterId } from "./bucket/steps/backup-bench.js";
+import { clusterId } from "./bucket/steps/backup-fixture.js";
 
 /** The parts to restore a log whose records have these sizes. */
 async function partsOf(disk: SimulatedDisk, name: string, sizes = [1]) {

@@ -6,7 +6,7 @@ import { setMaxListeners } from "node:events";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { ConsumerTimeout } from "../../../src/client/core/wait-limit.js";
+import { ConsumerTimeout } from "../../../src/client/core/wait-timeout.js";
 import { Channels } from "../../../src/client/grpc/channel.js";
 import { BatchReader } from "../../../src/client/grpc/consume/batch-reader.js";
 import { LogReads } from "../../../src/client/grpc/consume/log-reads.js";

@@ -17,7 +17,7 @@ import { credentialsWith } from "../../../src/wire/credentials.js";
 import { NodeConnection } from "../../../src/wire/node-connection.js";
 import { shopContent, shopToken } from "../../support/security/provider.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { Collected, startLoopback, testClusterId, until } from "./loopback.js";
 import type { LoopbackSettings } from "./loopback.js";
 

@@ -4,11 +4,11 @@ import { expect, test, vi } from "vitest";
 import { plainCaller as caller } from "../../../src/common/caller.js";
 import { readContent } from "../../../src/security/access-content.js";
 import { Access } from "../../../src/security/access.js";
+import { AuthContext } from "../../../src/security/auth-context.js";
 import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { AuthContext } from "../../../src/security/visit.js";
 import { refusedWith } from "../../support/refused.js";
 import { shop } from "../../support/security/provider.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 
 const entryOf = (name: string) => ({ name, right: "read", token: `a-token-for-tests-${name}` });
 

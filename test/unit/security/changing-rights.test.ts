@@ -5,6 +5,7 @@ import { plainCaller as caller } from "../../../src/common/caller.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { Access } from "../../../src/security/access.js";
 import { Audit } from "../../../src/security/audit.js";
+import { AuthContext } from "../../../src/security/auth-context.js";
 import {
   commonKeys,
   hasRange,
@@ -14,11 +15,10 @@ import {
 } from "../../../src/security/key-scope.js";
 import type { KeyScope } from "../../../src/security/key-scope.js";
 import { commonLogs, LogScope } from "../../../src/security/log-scope.js";
-import { Permissions } from "../../../src/security/pass.js";
-import type { SignedToken } from "../../../src/security/pass.js";
-import { AuthContext } from "../../../src/security/visit.js";
+import { Permissions } from "../../../src/security/permissions.js";
+import type { SignedToken } from "../../../src/security/permissions.js";
 import { shop } from "../../support/security/provider.js";
-import { ManualClock, turns } from "../client/hand-clock.js";
+import { ManualClock, turns } from "../client/manual-clock.js";
 
 const token = "a-token-of-sixteen-letters";
 const node = { name: "node", right: "node", token: "the-token-of-the-nodes" };

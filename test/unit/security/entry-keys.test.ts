@@ -6,12 +6,12 @@ import { expect, test, vi } from "vitest";
 import { plainCaller } from "../../../src/common/caller.js";
 import { Session } from "../../../src/kafka/session.js";
 import { Access } from "../../../src/security/access.js";
+import { AuthContext } from "../../../src/security/auth-context.js";
 import { hasRange, rangesFor } from "../../../src/security/key-scope.js";
 import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { AuthContext } from "../../../src/security/visit.js";
 import { shop, shopToken } from "../../support/security/provider.js";
 import { accessContent } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 
 const reader = { right: "read", issuer: "shop", claims: {} };
 const users = { ...reader, name: "users", logs: ["chats"], keys: ["{sub}/*"] };

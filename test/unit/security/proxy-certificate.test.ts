@@ -9,7 +9,7 @@ import { SignedTokens } from "../../../src/security/signed-tokens.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import { shop, shopToken } from "../../support/security/provider.js";
 import { accessContent } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 
 test("a narrowed token gains nothing from the certificate", async () => {
   const { cert } = await (await TestAuthority.make()).client("proxy.example");

@@ -9,12 +9,12 @@ import { ProglogError } from "../../../src/common/errors.js";
 import { Session } from "../../../src/kafka/session.js";
 import { Access, rights } from "../../../src/security/access.js";
 import { Audit } from "../../../src/security/audit.js";
+import { AuthContext } from "../../../src/security/auth-context.js";
 import { matchesLog } from "../../../src/security/log-scope.js";
 import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { AuthContext } from "../../../src/security/visit.js";
 import { newKey, shop, shopToken } from "../../support/security/provider.js";
 import { accessContent } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 
 const company = {
   name: "company",

@@ -20,7 +20,7 @@ import { CatchUp } from "../../../src/service/cluster/catch-up.js";
 import { Cluster } from "../../../src/service/cluster/cluster.js";
 import type { ClusterParts } from "../../../src/service/cluster/cluster.js";
 import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import { VoteRefusals } from "../../../src/service/cluster/vote-notes.js";
+import { VoteRefusals } from "../../../src/service/cluster/vote-refusals.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { manualClock, settled } from "../storage/simulated.js";
 import { answering } from "./calls.js";

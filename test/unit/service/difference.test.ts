@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 
 import { finish } from "../../../src/common/work-budget.js";
-import { digestOf } from "../../../src/machine/state-digest.js";
-import { differing, isMajority } from "../../../src/service/comparing/difference.js";
-import type { MemberAnswer } from "../../../src/service/comparing/survey.js";
+import type { MemberAnswer } from "../../../src/service/consistency-check/collect-checksums.js";
+import { differing, isMajority } from "../../../src/service/consistency-check/difference.js";
+import { digestOf } from "../../../src/state-machine/state-digest.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 
 const membersOf = (ids: string) =>

@@ -2,8 +2,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { readingOf } from "../../../src/agent/node-metrics.js";
-import { keyCountMax, producerLimits, Producers } from "../../../src/machine/producers.js";
 import { explainLoad } from "../../../src/service/explain/load-findings.js";
+import { keyCountMax, producerLimits, Producers } from "../../../src/state-machine/producers.js";
 import { TestCluster } from "../../../src/testing/index.js";
 import type { TestNode } from "../../../src/testing/index.js";
 

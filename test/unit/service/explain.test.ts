@@ -8,7 +8,7 @@ import { GatewayMembers } from "../../../src/gateway/members.js";
 import type { RaftStatus, VoteRequest, VoteResponse } from "../../../src/raft/index.js";
 import type { Transport } from "../../../src/replica/transport.js";
 import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import { VoteRefusals } from "../../../src/service/cluster/vote-notes.js";
+import { VoteRefusals } from "../../../src/service/cluster/vote-refusals.js";
 import { explainAddresses } from "../../../src/service/explain/addresses.js";
 import { combineExplanations } from "../../../src/service/explain/gather.js";
 import { findingTable } from "../../../src/service/explain/types.js";

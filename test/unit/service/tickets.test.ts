@@ -7,7 +7,7 @@ import type { Replica } from "../../../src/replica/replica.js";
 import { confirmLead } from "../../../src/service/leader.js";
 import { Tickets } from "../../../src/service/tickets.js";
 import { TestCluster } from "../../../src/testing/index.js";
-import { turns } from "../client/hand-clock.js";
+import { turns } from "../client/manual-clock.js";
 
 const outdated = { code: "ticket-outdated", outcome: "not_applied" };
 

@@ -8,7 +8,7 @@ import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
-import { encodeAppends, encodeParts, partBytes } from "../../../src/machine/command.js";
+import { encodeAppends, encodeParts, partBytes } from "../../../src/state-machine/command.js";
 import {
   backupDescriptionBytes,
   backupHeaderBytes,

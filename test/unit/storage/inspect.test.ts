@@ -16,15 +16,15 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.js";
 import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.js";
 import { storeName } from "../../../src/storage/commit-log/segment.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
 import { noFormation, writeIdentity } from "../../../src/storage/identity.js";
 import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
 import { raftFileHeaderBytes } from "../../../src/storage/raft-log/raft-file.js";
-import { add, openCommitLog } from "./commit-log/commit-log-bench.js";
-import { append, configurationEntry, entries, openLog } from "./raft-log/raft-log-bench.js";
+import { add, openCommitLog } from "./commit-log/commit-log-fixture.js";
+import { append, configurationEntry, entries, openLog } from "./raft-log/raft-log-fixture.js";
 
 let directory: string;
 

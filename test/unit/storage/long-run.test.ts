@@ -15,7 +15,7 @@ import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.
 import { segmentPath } from "../../../src/storage/commit-log/segment.js";
 import { TailCache, TailLimit } from "../../../src/storage/commit-log/tail-cache.js";
 import { syncFile } from "../../../src/storage/disk/disk.js";
-import { EntryLocations } from "../../../src/storage/raft-log/entry-places.js";
+import { EntryLocations } from "../../../src/storage/raft-log/entry-locations.js";
 import { settledSegments } from "./settled-segments.js";
 import { manualClock, quickDisk, settled } from "./simulated.js";
 

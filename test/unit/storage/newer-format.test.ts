@@ -7,7 +7,7 @@ import { NewerFormatError } from "../../../src/storage/damage.js";
 import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
 import { refuseNewerFrames } from "../../../src/storage/newer-format.js";
 import { salvageRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.js";
-import { append, entry, openLog } from "./raft-log/raft-log-bench.js";
+import { append, entry, openLog } from "./raft-log/raft-log-fixture.js";
 import { quickDisk } from "./simulated.js";
 
 const newer = formatVersionMax + 1;

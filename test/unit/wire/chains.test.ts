@@ -20,7 +20,7 @@ import { savedIn } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { authorityLink, dayMs, leafLink } from "../../support/security/chains.js";
 import type { Link, LinkOptions } from "../../support/security/chains.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { dialTls, say, startPort } from "./echo-port.js";
 
 const root = await authorityLink("root", { toDay: 3000 });

@@ -5,7 +5,7 @@ import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
 import { ConnectionPool } from "../../../src/wire/connection-pool.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 
 /** What a server of Node.js 20 allows. */
 const resetsAllowed = 1000;

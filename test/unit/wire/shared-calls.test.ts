@@ -9,7 +9,7 @@ import { produceErrorFrom } from "../../../src/rpc/server/grpc-errors.js";
 import { CallStream, streamIdleMs } from "../../../src/wire/call-stream.js";
 import { decodeCalls, encodeAnswer, noBytes } from "../../../src/wire/calls-codec.js";
 import { SharedCalls } from "../../../src/wire/shared-calls.js";
-import { ManualClock, turns } from "../client/hand-clock.js";
+import { ManualClock, turns } from "../client/manual-clock.js";
 
 /** Makes calls until the caller opens a stream, which the node hasn't accepted yet. */
 async function start() {

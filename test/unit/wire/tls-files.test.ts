@@ -11,7 +11,7 @@ import { systemClock } from "../../../src/common/system.js";
 import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { chained, savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { dialTls, say, startPort } from "./echo-port.js";
 
 let authority: TestAuthority;

@@ -14,7 +14,7 @@ import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
-import { ManualClock } from "../client/hand-clock.js";
+import { ManualClock } from "../client/manual-clock.js";
 import { dial, dialTls, ended, say, startPort } from "./echo-port.js";
 
 let authority: TestAuthority;

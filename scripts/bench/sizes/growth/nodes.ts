@@ -8,8 +8,8 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { LogClient } from "../../../../src/gen/log/v1/log.js";
 import { Client } from "../../../../src/index.js";
-import { channelOptions } from "../../../../src/wire/held-channel.js";
 import { produceBatchMethod, separate } from "../../../../src/wire/log-codec.js";
+import { channelOptions } from "../../../../src/wire/managed-channel.js";
 import { startKafkaCluster } from "../../../../test/e2e/kafka/kafka-cluster.js";
 import type { ClusterOptions, NodeProcess } from "../../../../test/support/cluster/harness.js";
 import { ask } from "../../../../test/support/cluster/http-client.js";

@@ -14,7 +14,7 @@ import { present } from "../../../../src/common/assert.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
 import type { Client } from "../../../../src/index.js";
-import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/leveldb-checkpoint.js";
 import { CommitLog, commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
 import type { DiskFile } from "../../../../src/storage/disk/disk.js";
 import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";

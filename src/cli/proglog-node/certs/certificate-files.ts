@@ -21,7 +21,7 @@ import {
 import type { MakeDirectoryOptions } from "node:fs";
 import { join, resolve } from "node:path";
 
-import { intendedOwnerOf, missingPaths, transferOwnership } from "../../../agent/owners.js";
+import { intendedOwnerOf, missingPaths, transferOwnership } from "../../../agent/file-ownership.js";
 import type { Random } from "../../../common/random.js";
 import type { TlsSources } from "../../../wire/tls/tls-files.js";
 import { shortHost } from "./certificate-names.js";

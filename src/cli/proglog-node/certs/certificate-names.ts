@@ -8,7 +8,7 @@ import { isIPv4, isIPv6 } from "node:net";
 
 import { UsageError } from "../../../common/usage-error.js";
 import { nodeDnsName } from "../../../common/caller.js";
-import { formatValue } from "../../../common/shown-value.js";
+import { formatValue } from "../../../common/format-value.js";
 
 /** A certificate to make. */
 export interface CertificateRequest {

@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
 import { systemRandom } from "../../../common/system.js";
-import type { ProcessContext } from "../../surroundings.js";
+import type { ProcessContext } from "../../process-context.js";
 import { messageOf } from "../../usage.js";
 import type { CertificatePaths } from "./certificate-files.js";
 import { clientRequest, nodeRequest } from "./certificate-names.js";

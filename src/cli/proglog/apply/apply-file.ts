@@ -6,9 +6,9 @@ import { isUtf8 } from "node:buffer";
 import { createReadStream } from "node:fs";
 import { addAbortSignal } from "node:stream";
 
-import type { Dialect } from "../../../agent/options/misreadings.js";
 import { parseSettings, unreadable } from "../../../agent/options/settings-file.js";
 import type { SettingsFile } from "../../../agent/options/settings-file.js";
+import type { Dialect } from "../../../agent/options/yaml-pitfalls.js";
 import { applySpec } from "../../../client/core/apply/apply.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "../../../client/core/apply/spec.js";
 import type { Supervisor } from "../../../client/core/apply/writes.js";

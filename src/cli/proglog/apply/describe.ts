@@ -5,6 +5,7 @@
  */
 import { Document, visit } from "yaml";
 
+import { byLog, ClusterReader } from "../../../client/core/apply/cluster-reader.js";
 import { conflictsOf } from "../../../client/core/apply/conflicts.js";
 import {
   logDefaults,
@@ -14,13 +15,12 @@ import {
 import { readSpec } from "../../../client/core/apply/read-spec.js";
 import { scheduleFields } from "../../../client/core/apply/schedule-fields.js";
 import type { SpecChange } from "../../../client/core/apply/spec.js";
-import { byLog, ClusterReader } from "../../../client/core/apply/stored.js";
 import { hasCode } from "../../../client/core/errors.js";
 import { partsOf } from "../../../client/core/log-base.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import { settingNames } from "../../../common/api/log-settings.js";
 import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queue-settings.js";
-import { mapConcurrent } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/map-concurrent.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { mebibytesMax } from "./apply-file.js";

@@ -4,7 +4,7 @@
  */
 import { formatBytes } from "../../../agent/options/option-kinds.js";
 import type { Clock, Timer } from "../../../common/clock.js";
-import type { ProglogContext } from "../surroundings.js";
+import type { ProglogContext } from "../process-context.js";
 
 const everyMs = 200;
 const stallMs = 10_000;

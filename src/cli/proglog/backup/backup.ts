@@ -10,7 +10,7 @@
 import { parseInteger } from "../../../agent/options/option-kinds.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { hasCode } from "../../../client/core/errors.js";
-import { backOffBeforeRetry } from "../../../client/core/try-pause.js";
+import { backOffBeforeRetry } from "../../../client/core/retry-backoff.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { SecretOptions } from "../../../client/grpc/secrets.js";
 import { partitionOf, topicOf } from "../../../common/api/log-description.js";
@@ -24,12 +24,12 @@ import { isTrimmedError } from "../../../storage/commit-log/trimmed.js";
 import { isRefusal } from "../../../wire/call-errors.js";
 import { credentialsWith } from "../../../wire/credentials.js";
 import { gatewayHint } from "../gateway-hint.js";
-import { removeAbandonedTempFiles } from "./backup-drafts.js";
-import { fileOf, keepBackup, locationOf, pipeName, withDiskErrors } from "./backup-place.js";
+import { fileOf, keepBackup, locationOf, pipeName, withDiskErrors } from "./backup-location.js";
 import { BackupProgress, roundBytes } from "./backup-progress.js";
 import { SourceError, copyCluster } from "./cluster-source.js";
 import { copyLog } from "./log-copy.js";
 import { LogSource } from "./log-source.js";
+import { removeAbandonedTempFiles } from "./temp-files.js";
 
 /** How often the copy of a log starts, if records are deleted that it is about to read. */
 const startsMax = 5;

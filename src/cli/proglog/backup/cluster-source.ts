@@ -14,7 +14,7 @@ import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js"
 import { allSegments, formatVersionMax } from "../../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../storage/damage.js";
 import { fromServiceError } from "../../../wire/call-errors.js";
-import { wideWindowBytes } from "../../../wire/held-channel.js";
+import { wideWindowBytes } from "../../../wire/managed-channel.js";
 import { NodeConnection } from "../../../wire/node-connection.js";
 import type { ConnectionParts } from "../../../wire/node-connection.js";
 

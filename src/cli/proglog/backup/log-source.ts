@@ -6,9 +6,9 @@
 import { realParts } from "../../../client/client.js";
 import type { ClientParts } from "../../../client/client.js";
 import { Calls } from "../../../client/core/calls.js";
+import { overdueMs } from "../../../client/core/liveness-probe.js";
 import { LogLookup } from "../../../client/core/log-lookup.js";
-import { overdueMs } from "../../../client/core/lookout.js";
-import { ConsumerTimeout } from "../../../client/core/wait-limit.js";
+import { ConsumerTimeout } from "../../../client/core/wait-timeout.js";
 import { LogReads, endOf } from "../../../client/grpc/consume/log-reads.js";
 import { RangeReader } from "../../../client/grpc/consume/range-reader.js";
 import type { CallLimits, NodeCalls } from "../../../client/grpc/node-calls.js";

@@ -8,20 +8,20 @@
 import { rmdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 
+import { missingPaths, preservingOwner } from "../../../agent/file-ownership.js";
 import { restore as restoreInto } from "../../../restore/restore.js";
 import type { Restored, RestoreParts } from "../../../restore/restore.js";
 import { flagOf, nodeOptions, parseOption } from "../../../agent/options/options.js";
 import type { NodeOptions } from "../../../agent/options/options.js";
-import { missingPaths, preservingOwner } from "../../../agent/owners.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
 import { BackupReader, chunksOf } from "../../../storage/backup-file.js";
 import type { Checkpoint, DefaultRetention } from "../../../storage/checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../../../storage/checkpoint/level-checkpoint.js";
+import { LevelDbCheckpointStore } from "../../../storage/checkpoint/leveldb-checkpoint.js";
 import { NodeDisk } from "../../../storage/disk/node-disk.js";
-import { quoted } from "../../shell-words.js";
+import { quoted } from "../../shell-quoting.js";
 import { textOf } from "../flags.js";
-import { fileOf, openBackup, pipeName, withDiskErrors } from "./backup-place.js";
+import { fileOf, openBackup, pipeName, withDiskErrors } from "./backup-location.js";
 import { BackupProgress } from "./backup-progress.js";
 import { countsText } from "./backup.js";
 import type { BackupContext } from "./backup.js";

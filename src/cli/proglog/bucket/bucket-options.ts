@@ -6,7 +6,7 @@ import type { BucketLocation } from "../../../agent/bucket/open-bucket.js";
 import { UsageError } from "../../../common/usage-error.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import { integerOf, isOn, textOf, textsOf } from "../flags.js";
-import type { ProglogContext } from "../surroundings.js";
+import type { ProglogContext } from "../process-context.js";
 
 export interface BucketOptions {
   readonly action: "list" | "check" | "forget";

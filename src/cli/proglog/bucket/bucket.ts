@@ -16,8 +16,8 @@ import {
 } from "../../../restore/bucket/describe-cluster.js";
 import type { ClusterDescription } from "../../../restore/bucket/describe-cluster.js";
 import { forgetCluster } from "../../../restore/bucket/forget-cluster.js";
-import { forkText } from "../../../restore/bucket/histories.js";
 import { UsageError } from "../../../common/usage-error.js";
+import { forkText } from "../../../restore/bucket/forks.js";
 import { bucketLimits } from "../../../service/bucket/limits.js";
 import { counted } from "../../../service/explain/types.js";
 import type { Bucket } from "../../../storage/bucket/bucket.js";

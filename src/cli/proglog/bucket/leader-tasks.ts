@@ -15,7 +15,7 @@ import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { isOn, textsOf } from "../flags.js";
-import { waitingFor } from "../waiting.js";
+import { waitingFor } from "../wait-notices.js";
 
 const pollMs = 250;
 

@@ -7,17 +7,17 @@ import { resolve } from "node:path";
 import { openBucket } from "../../../agent/bucket/open-bucket.js";
 import type { BucketLocation } from "../../../agent/bucket/open-bucket.js";
 import { timeText } from "../../../restore/bucket/backup-catalog.js";
-import { foreignMarkerText, forkText } from "../../../restore/bucket/histories.js";
 import type { RestoreStep } from "../../../restore/bucket/replay-journal.js";
 import { restoreFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
 import type { RestoredFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
 import { UsageError } from "../../../common/usage-error.js";
-import { defaultLogName } from "../../../machine/log-table.js";
+import { foreignMarkerText, forkText } from "../../../restore/bucket/forks.js";
 import { counted } from "../../../service/explain/types.js";
 import { countsOf } from "../../../service/logs/cluster-backups.js";
+import { defaultLogName } from "../../../state-machine/log-table.js";
 import { allSegments, isLocal } from "../../../storage/checkpoint/checkpoint.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import { quoted } from "../../shell-words.js";
+import { quoted } from "../../shell-quoting.js";
 import { countsText } from "../backup/backup.js";
 import {
   intoDirectory,
@@ -28,7 +28,7 @@ import {
 } from "../backup/restore.js";
 import type { RestoreContext, RestoreOptions } from "../backup/restore.js";
 import { integerOf, textOf } from "../flags.js";
-import type { ProglogContext } from "../surroundings.js";
+import type { ProglogContext } from "../process-context.js";
 import { parseTime, timeForms } from "../time-flag.js";
 import { bucketLocationOf } from "./bucket-options.js";
 

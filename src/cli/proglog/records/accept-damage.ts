@@ -6,7 +6,7 @@ import type { DamageReport } from "../../../common/api/damage.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { Progress } from "../progress.js";
-import { waitingFor } from "../waiting.js";
+import { waitingFor } from "../wait-notices.js";
 
 type Flags = Readonly<Record<"dryRun" | "force" | "isJsonPrinted", boolean>>;
 

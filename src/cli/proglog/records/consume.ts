@@ -28,6 +28,7 @@ import { mayLackKeys } from "../../../common/api/record-count.js";
 import { isStub } from "../../../common/api/removal.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
+import { mapConcurrent } from "../../../common/map-concurrent.js";
 import type { LogRecord } from "../../../common/record.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "../command.js";
@@ -36,9 +37,7 @@ import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { Progress } from "../progress.js";
 import { byArrival, byTime } from "./merge.js";
 import type { Found } from "./merge.js";
-import { mapConcurrent } from "../../../common/few-at-once.js";
 import { logsWithHoles, partitionsOf, warnOfPartitions } from "./partitions.js";
-import { StallTimeout } from "./patience.js";
 import {
   bounded,
   boundForms,
@@ -51,6 +50,7 @@ import {
 } from "./ranges.js";
 import type { Range, RangeBounds } from "./ranges.js";
 import { lineOf } from "./record-line.js";
+import { StallTimeout } from "./stall-timeout.js";
 
 const lineBreak = Buffer.from("\n");
 /** How long a command that works without a leader waits for the list of logs, which needs one. */

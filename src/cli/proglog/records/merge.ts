@@ -6,7 +6,7 @@
  */
 import type { RecordLoop } from "../../../client/grpc/client-log.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
-import { mapConcurrent } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/map-concurrent.js";
 
 /** A record, and the position of its loop in the list. */
 export interface Found {

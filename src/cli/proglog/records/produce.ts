@@ -6,8 +6,8 @@
  */
 import type { Argv } from "yargs";
 
-import type { AddedJob } from "../../../client/core/queues/adder.js";
 import type { Delay } from "../../../client/core/queues/delay.js";
+import type { AddedJob } from "../../../client/core/queues/job-producer.js";
 import { UsageError } from "../../../common/usage-error.js";
 import type { ClientLog } from "../../../client/grpc/client-log.js";
 import type { Receipt } from "../../../client/grpc/produce/producer.js";

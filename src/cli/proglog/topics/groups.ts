@@ -19,7 +19,7 @@ import { isOn, textFlag, textOf } from "../flags.js";
 import { escapeLine } from "../queue-lines.js";
 import { tableLines } from "../table.js";
 import { parseTime, timeForms } from "../time-flag.js";
-import { printCommand } from "./topic-steps.js";
+import { printCommand } from "./print-command.js";
 
 /** A row of the list names at most this many topics. */
 const topicsShownMax = 5;

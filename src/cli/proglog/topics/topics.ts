@@ -12,7 +12,7 @@ import type { ProglogCommand } from "../command.js";
 import { isOn, textFlag, textOf } from "../flags.js";
 import { localRows, removalRows, retentionText } from "../log-lines.js";
 import { tableLines } from "../table.js";
-import { printCommand } from "./topic-steps.js";
+import { printCommand } from "./print-command.js";
 
 export const topicsCommand: ProglogCommand = {
   usage: "topics [action] [name]",

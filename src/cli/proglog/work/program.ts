@@ -9,9 +9,9 @@ import { onAbort } from "../../../common/abort.js";
 import type { Session } from "../command.js";
 import { lostInterpreter, refuseMissing } from "./executable.js";
 import { ErrorText, keep, passBytes, passLines, resultBytesMax } from "./job-output.js";
-import type { SharedOutputs } from "./outlet.js";
 import { ProcessGroup } from "./process-group.js";
 import { processTable } from "./process-table.js";
+import type { SharedOutputs } from "./shared-output.js";
 
 /** How long the last output of a stopped program may wait for its reader. */
 const lastOutputMs = 1000;

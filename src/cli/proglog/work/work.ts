@@ -14,9 +14,9 @@ import { errorLineOf } from "../error-line.js";
 import { exitCodes } from "../exit-codes.js";
 import { durationOf, integerOf, textFlag, textOf, textsOf } from "../flags.js";
 import { notePartition } from "../topics/partition-notes.js";
-import { sharedOutputsOf } from "./outlet.js";
-import type { SharedOutputs } from "./outlet.js";
 import { Program } from "./program.js";
+import { sharedOutputsOf } from "./shared-output.js";
+import type { SharedOutputs } from "./shared-output.js";
 
 export const workFlags = {
   concurrency: { ...textFlag, describe: "work: jobs to run concurrently; default 1" },

@@ -9,9 +9,9 @@ import { ProglogError } from "../../../common/errors.js";
 import { joinedStep } from "../cursors/joined-moves.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import type { AfterStep, WriteConcern } from "../options/append-options.js";
+import type { Registration } from "./call-tracker.js";
 import { Delivery, unsent } from "./delivery.js";
 import type { AppendName, Conditions, DeliveryOptions } from "./delivery.js";
-import type { Registration } from "./lane.js";
 
 /** The result of `produceBatch`: where and when the records were appended. */
 export interface BatchReceipt {

@@ -7,7 +7,7 @@
  * two calls wait for each other.
  */
 import { ProglogError } from "../../../common/errors.js";
-import type { SmallSet } from "../../../common/few.js";
+import type { SmallSet } from "../../../common/small-map.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 
 /** A one-time barrier that opens when all appends in front of it have settled. */

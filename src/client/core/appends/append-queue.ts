@@ -24,9 +24,9 @@ import { Backlog } from "./backlog.js";
 import type { BacklogLimits, BacklogParts } from "./backlog.js";
 import { Batches } from "./batches.js";
 import type { BatchesParts } from "./batches.js";
+import type { OwnOffer } from "./call-tracker.js";
 import { asUnknownOutcome, namedIn, unsent } from "./delivery.js";
 import type { StopReason } from "./delivery.js";
-import type { OwnOffer } from "./lane.js";
 
 export interface QueueParts<Call>
   extends BatchesParts, Pick<BacklogParts<Call>, "buffer" | "bufferUnit" | "encoder"> {

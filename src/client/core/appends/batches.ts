@@ -17,10 +17,10 @@ import type { LogLookup } from "../log-lookup.js";
 import { Batch } from "./append-call.js";
 import type { AppendCall, BatchReceipt } from "./append-call.js";
 import type { Backlog, BatchLimits } from "./backlog.js";
+import type { CallTracker } from "./call-tracker.js";
 import { asUnknownOutcome, positionIn, unsent } from "./delivery.js";
 import { fence } from "./fence.js";
 import type { KnownPosition } from "./known-position.js";
-import type { CallTracker } from "./lane.js";
 import { ProducerIds } from "./producer-ids.js";
 import { ownError, split } from "./split.js";
 

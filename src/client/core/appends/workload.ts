@@ -7,7 +7,7 @@
  * Invariant: a full workload blocks only `ready()`, never an append.
  */
 import { onAbort, signalOf } from "../../../common/abort.js";
-import { SmallSet } from "../../../common/few.js";
+import { SmallSet } from "../../../common/small-map.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 
 /** The weight of a call that needs a Raft commit of its own. The lightest call weighs 1. */

@@ -9,13 +9,13 @@ import type { Calls } from "../calls.js";
 import { beforeChange, invalid } from "../errors.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { warnOfUndefined, warnOnce } from "../options/undefined-options.js";
+import { ClusterReader } from "./cluster-reader.js";
 import { conflictsOf } from "./conflicts.js";
 import { refuseDangers } from "./differences.js";
 import { Planner } from "./planner.js";
 import { readSpec } from "./read-spec.js";
+import { scanLogs } from "./scan.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "./spec.js";
-import { ClusterReader } from "./stored.js";
-import { scanLogs } from "./survey.js";
 import { executePlan } from "./writes.js";
 import type { Supervisor } from "./writes.js";
 

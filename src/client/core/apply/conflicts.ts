@@ -4,11 +4,11 @@
  */
 import { topicOf } from "../../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
-import { mapConcurrent } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/map-concurrent.js";
+import type { ClusterReader } from "./cluster-reader.js";
 import { newValues } from "./differences.js";
 import { specPathOf } from "./spec.js";
 import type { SpecChange, Subject } from "./spec.js";
-import type { ClusterReader } from "./stored.js";
 
 /** Says that the log `events` gets the events of the queues of `log`. */
 interface Link {

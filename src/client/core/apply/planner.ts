@@ -10,8 +10,10 @@ import type { LogDescription, LogSettings } from "../../../common/api/log-descri
 import type { InQueue, QueueStatus } from "../../../common/api/queues.js";
 import type { Schedule } from "../../../common/api/schedules.js";
 import { ProglogError } from "../../../common/errors.js";
-import { mapConcurrent } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/map-concurrent.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
+import { isDenied, unless } from "./cluster-reader.js";
+import type { ClusterReader } from "./cluster-reader.js";
 import { EventLinks } from "./conflicts.js";
 import {
   logDifference,
@@ -25,6 +27,8 @@ import {
 } from "./differences.js";
 import { checkAt, withSpecPath } from "./read-spec.js";
 import type { WantedQueue } from "./read-spec.js";
+import { unlisted } from "./scan.js";
+import type { ScannedLog } from "./scan.js";
 import {
   bytesOf,
   checkedPartsOf,
@@ -34,10 +38,6 @@ import {
 } from "./schedule-fields.js";
 import type { WantedSchedule } from "./schedule-fields.js";
 import { specPathOf } from "./spec.js";
-import { isDenied, unless } from "./stored.js";
-import type { ClusterReader } from "./stored.js";
-import { unlisted } from "./survey.js";
-import type { ScannedLog } from "./survey.js";
 import type { Step } from "./writes.js";
 
 /** No log has this id. */

@@ -4,7 +4,7 @@
  * Invariant: after a failure, no further write starts, and those under way are waited for.
  */
 import { ProglogError } from "../../../common/errors.js";
-import { mapConcurrent } from "../../../common/few-at-once.js";
+import { mapConcurrent } from "../../../common/map-concurrent.js";
 import { withSpecPath } from "./read-spec.js";
 import { specPathOf } from "./spec.js";
 import type { SpecChange, Subject } from "./spec.js";

@@ -17,7 +17,7 @@
 import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/atomic.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
-import { SmallMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/small-map.js";
 import { Workload } from "../appends/workload.js";
 import { refusalIn } from "../error-context.js";
 import type { Context } from "../error-context.js";

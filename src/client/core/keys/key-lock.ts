@@ -9,7 +9,7 @@
 import { onAbort } from "../../../common/abort.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { SmallMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/small-map.js";
 import { Workload } from "../appends/workload.js";
 
 /** A lock lasts this long, plus twice the time of its holder's last run. */

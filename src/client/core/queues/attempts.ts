@@ -6,15 +6,15 @@
  */
 import { queueRanges } from "../../../common/api/queues.js";
 import type { Clock } from "../../../common/clock.js";
-import { SmallSet } from "../../../common/few.js";
-import { formatValue } from "../../../common/shown-value.js";
+import { formatValue } from "../../../common/format-value.js";
+import { SmallSet } from "../../../common/small-map.js";
 import { errorIn, messageIn } from "../error-context.js";
 import { hasCode, invalid } from "../errors.js";
 import { failureOf } from "./failure.js";
 import type { AnyJob, HeldJob } from "./job.js";
 import { GiveUp } from "./job.js";
 import type { Leases } from "./leases.js";
-import type { Prefetch } from "./pace.js";
+import type { Prefetch } from "./prefetch.js";
 
 export interface AttemptsParts<Job extends AnyJob> {
   readonly clock: Clock;

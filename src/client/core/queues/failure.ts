@@ -12,7 +12,7 @@
  */
 import { detailsMark, jobErrorBytesMax } from "../../../common/api/job-error.js";
 import type { Failure } from "../../../common/api/queues.js";
-import { formatValue } from "../../../common/shown-value.js";
+import { formatValue } from "../../../common/format-value.js";
 import { GiveUp, RetryAfter } from "./job.js";
 
 const limits = {

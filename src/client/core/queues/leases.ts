@@ -8,7 +8,7 @@ import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues
 import { queueDefaults } from "../../../common/api/queue-settings.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
-import { SmallSet } from "../../../common/few.js";
+import { SmallSet } from "../../../common/small-map.js";
 import type { Calls } from "../calls.js";
 import { errorIn } from "../error-context.js";
 import type { AnyJob, HeldJob, Outcome } from "./job.js";

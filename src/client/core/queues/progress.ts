@@ -7,7 +7,7 @@
 import { progressText } from "../../../common/api/job-options.js";
 import type { InQueue } from "../../../common/api/queues.js";
 import { sleep } from "../../../common/clock.js";
-import type { SmallSet } from "../../../common/few.js";
+import type { SmallSet } from "../../../common/small-map.js";
 import { parseJson } from "../../../common/text/parse-json.js";
 import type { Calls } from "../calls.js";
 import type { AnyJob, HeldJob } from "./job.js";

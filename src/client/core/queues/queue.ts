@@ -24,15 +24,13 @@ import { errorIn, messageIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
 import { checkInteger } from "../options/append-options.js";
 import type { CallOptions, Calls } from "../calls.js";
+import { restoreMsMin } from "../consumers/bookmark.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
 import { checkKey } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkOffset } from "../options/read-options.js";
 import type { LogLookup } from "../log-lookup.js";
-import { restoreMsMin } from "../loops/bookmark.js";
 import type { Deadline } from "../retries.js";
-import { JobProducer } from "./adder.js";
-import type { AddedJob, JobProducerParts } from "./adder.js";
 import type { JobLog, PlainRecord } from "./job-log.js";
 import type { Job, RunningJob } from "./job.js";
 import { waitForJob } from "./job-wait.js";
@@ -44,6 +42,8 @@ import { checkSameJob, Results } from "./results.js";
 import { processOf, report, Worker } from "./worker.js";
 import type { JobRecords, RunningWorker, WorkerParts, WorkOptions } from "./worker.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
+import { JobProducer } from "./job-producer.js";
+import type { AddedJob, JobProducerParts } from "./job-producer.js";
 
 export type { DeadFilter, JobFilter, QueueOptions };
 

@@ -2,12 +2,12 @@
  * A worker of a queue, from `work()` until it has closed. Its loop (`#work`) fetches jobs, runs
  * them, and waits for a free slot. Each part of that has a file:
  *
- * | file        | what it does                                       |
- * | ----------- | -------------------------------------------------- |
- * | pace.ts     | decides how many jobs to ask for                   |
- * | taker.ts    | fetches them                                       |
- * | attempts.ts | runs their handlers                                |
- * | leases.ts   | renews their leases, and says how each one ended   |
+ * | file           | what it does                                     |
+ * | -------------- | ------------------------------------------------ |
+ * | prefetch.ts    | decides how many jobs to ask for                 |
+ * | job-fetcher.ts | fetches them                                     |
+ * | attempts.ts    | runs their handlers                              |
+ * | leases.ts      | renews their leases, and says how each one ended |
  *
  * Invariant: no handler starts after its lease's time. A job that can't start soon is forgotten,
  * so the next call gives it back, which costs no attempt.
@@ -26,12 +26,12 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
 import { Attempts } from "./attempts.js";
+import type { Batch } from "./job-fetcher.js";
+import { JobFetcher } from "./job-fetcher.js";
 import type { AnyJob } from "./job.js";
 import { HeldJob } from "./job.js";
 import { Leases } from "./leases.js";
-import { blockMsMax, Prefetch } from "./pace.js";
-import type { Batch } from "./taker.js";
-import { JobFetcher } from "./taker.js";
+import { blockMsMax, Prefetch } from "./prefetch.js";
 import { isTransient } from "./worker-calls.js";
 
 /** Options of `queue.work()`. */

@@ -3,8 +3,8 @@
  * turn it is finds the guests for its commit here (commit-group.ts).
  */
 import type { Clock } from "../../../common/clock.js";
+import { restoreMsMin } from "../consumers/bookmark.js";
 import type { KeyReadOptions } from "../keys/key-stream.js";
-import { restoreMsMin } from "../loops/bookmark.js";
 import { GuestReads, remoteCalls } from "./guest-reads.js";
 import type { ReadCall } from "./read-set.js";
 

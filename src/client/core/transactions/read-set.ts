@@ -6,12 +6,12 @@
  * permission to write.
  */
 import { ProglogError } from "../../../common/errors.js";
+import { restoreMsMin } from "../consumers/bookmark.js";
 import { beforeChange, hasCode } from "../errors.js";
 import type { KeyLock } from "../keys/key-lock.js";
 import { onVersion } from "../keys/key-stream.js";
 import type { KeyReadOptions, KeyVersion } from "../keys/key-stream.js";
 import type { LogLookup } from "../log-lookup.js";
-import { restoreMsMin } from "../loops/bookmark.js";
 import type { JobRecords } from "../queues/worker.js";
 
 export type ReadMethod = "last" | "read";

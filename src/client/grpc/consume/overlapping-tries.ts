@@ -7,8 +7,8 @@
 import { linkedAbort } from "../../../common/abort.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { lateError, withDeadlineExtension } from "../../../wire/call-terms.js";
-import type { WatchLate } from "../../../wire/call-terms.js";
+import { lateError, withDeadlineExtension } from "../../../wire/call-options.js";
+import type { WatchLate } from "../../../wire/call-options.js";
 import { readRules, withRetries } from "../../core/retries.js";
 import type { Deadline, Route, Try } from "../../core/retries.js";
 import type { CallLimits } from "../node-calls.js";

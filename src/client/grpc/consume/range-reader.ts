@@ -24,9 +24,9 @@ import type { ErrorCode } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
 import { cutOut, isHole } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
-import { unseenError } from "../../core/loops/bookmark.js";
-import type { ReadFingerprint } from "../../core/loops/bookmark.js";
-import { Resumption } from "../../core/loops/resumption.js";
+import { unseenError } from "../../core/consumers/bookmark.js";
+import type { ReadFingerprint } from "../../core/consumers/bookmark.js";
+import { Resumption } from "../../core/consumers/resumption.js";
 import { trimmedTo } from "../../core/errors.js";
 import { RecordFinder } from "../../core/find-record.js";
 import type { Range } from "../../core/log-base.js";
@@ -34,7 +34,7 @@ import { startMaxOf } from "../../core/options/read-options.js";
 import { BatchReader } from "./batch-reader.js";
 import { endOf } from "./log-reads.js";
 import type { LogReads } from "./log-reads.js";
-import { fingerprintOf, lastFingerprintOf } from "./record-mark.js";
+import { fingerprintOf, lastFingerprintOf } from "./record-fingerprint.js";
 
 export interface RangeRequest extends Range {
   /** The offset to stop at. The records before it must exist. Can't be combined with `match`. */

@@ -14,7 +14,7 @@ import type { In, Name, Out } from "../../../common/api/operations.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { SmallMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/small-map.js";
 import { isMethodBlocked, mayBeMethodBlocked } from "../../../wire/call-errors.js";
 import type { Try } from "../../core/retries.js";
 import type { CallLimits, ClientChannels } from "../node-calls.js";

@@ -9,7 +9,7 @@
  * Invariant: the watch never gives up on a node that has been the leader for the whole wait.
  */
 import type { Clock, Timer } from "../../../common/clock.js";
-import { SmallMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/small-map.js";
 import { foreignClusterIn } from "../../../wire/call-errors.js";
 import type { ClientChannels } from "../node-calls.js";
 import type { Servers } from "../servers.js";

@@ -6,16 +6,16 @@
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { SmallMap } from "../../../common/few.js";
 import { backoffMs } from "../../../common/random.js";
 import type { Random } from "../../../common/random.js";
+import { SmallMap } from "../../../common/small-map.js";
 import { isRefusal } from "../../../wire/call-errors.js";
 import { fromProduceError } from "../../../wire/described-error.js";
 import type { BatchApplied, BatchResponse } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
 import type { AppendQueue } from "../../core/appends/append-queue.js";
 import type { AppendTransport, Batches } from "../../core/appends/batches.js";
-import type { CallTracker } from "../../core/appends/lane.js";
+import type { CallTracker } from "../../core/appends/call-tracker.js";
 import { notApplied } from "../../core/errors.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import { copiesMs } from "../../core/producer-pool.js";

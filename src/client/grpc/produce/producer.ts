@@ -8,7 +8,7 @@
  * A random id starts with `~`. Nodes track such ids separately, so random ids never evict an id
  * that a program chose.
  */
-import { textBytesOf } from "../../../common/api/append-terms.js";
+import { textBytesOf } from "../../../common/api/append-batching.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { NewContent } from "../../../common/record.js";
 import type { TraceSource } from "../../core/active-trace.js";

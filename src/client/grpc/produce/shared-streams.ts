@@ -8,10 +8,10 @@
  *
  * Invariant: batches are written to the stream in the order of the calls to `append`.
  */
-import { inMessages, textBytesOf } from "../../../common/api/append-terms.js";
+import { inMessages, textBytesOf } from "../../../common/api/append-batching.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { SmallMap } from "../../../common/few.js";
+import { SmallMap } from "../../../common/small-map.js";
 import type { BatchId, BatchRequest, BatchResponse } from "../../../wire/log-codec.js";
 import type { RecordChannels } from "../log-channels.js";
 import type { RecordCalls } from "../node-calls.js";

@@ -12,7 +12,7 @@ import { readFile } from "../segment-check.js";
 import type { SegmentReplacer } from "../segment-replacement.js";
 import { filesOf, isEvicted, ordinalFrom } from "../segment.js";
 import type { Segment, SegmentId } from "../segment.js";
-import type { OpenSegments } from "../shares.js";
+import type { OpenSegments } from "../shared-resources.js";
 import type { StoredRef, TimeMark } from "./remote-segments.js";
 
 export interface EvictedSegmentsParts {

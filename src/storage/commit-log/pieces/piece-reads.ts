@@ -7,9 +7,9 @@ import { crc32 } from "node:zlib";
 
 import type { RecordBatch } from "../../../common/record.js";
 import { frameBytesOf, isStoredBodyValid, readHeader, skipFramesBelow } from "../../frame.js";
+import { batchesIn } from "../compacted-frames.js";
 import { isFrameOf } from "../segment.js";
 import type { Segment } from "../segment.js";
-import { batchesIn } from "../survivors.js";
 
 /** @returns Batches from the one that has the offset; none if whole frames have to be read. */
 export async function readPiece(

@@ -15,7 +15,7 @@
  */
 import { crc32 } from "node:zlib";
 
-import { crc32Combine } from "../../crc32-after.js";
+import { crc32Combine } from "../../crc32-combine.js";
 import { frameBody, frameHeaderBytes, frameKinds } from "../../frame.js";
 import type { FrameHeader } from "../../frame.js";
 import { cutsOf, pieceBytes } from "../../record-cuts.js";

@@ -11,7 +11,7 @@ import { ask, problemOf } from "../../../support/cluster/http-client.js";
 import type { Answer, AskOptions } from "../../../support/cluster/http-client.js";
 import { detailsOf } from "../../../support/cluster/rpc-client.js";
 import type { Message } from "../../../support/cluster/rpc-client.js";
-import type { ProxiedNode } from "./fronts.js";
+import type { ProxiedNode } from "./proxies.js";
 
 /** How long a node may wait for the commit before it answers that the outcome is unknown. */
 const commitTimeoutMs = 2_000;

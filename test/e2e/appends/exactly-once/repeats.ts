@@ -7,7 +7,7 @@ import { expect } from "vitest";
 import { until } from "../../../support/cluster/poll.js";
 import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.js";
 import type { Append, Outcome } from "./append.js";
-import type { ProxiedNode } from "./fronts.js";
+import type { ProxiedNode } from "./proxies.js";
 import { rememberedCount, textOf } from "./workload.js";
 import type { SettledAppend } from "./workload.js";
 

@@ -16,7 +16,7 @@ import type { Chance } from "../../../simulation/history/random.js";
 import { briefly, until } from "../../../support/cluster/poll.js";
 import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.js";
 import type { Append, AppendPosition, Form, Identity, Outcome, Told } from "./append.js";
-import type { ProxiedNode } from "./fronts.js";
+import type { ProxiedNode } from "./proxies.js";
 
 const copyCount = 4;
 /** How many sequences of one producer nodes remember. */

@@ -1,7 +1,7 @@
 /**
  * Programs that use the clients carelessly. They mix all kinds of appends without awaiting them,
  * send bad records, give up early, repeat idempotency keys, and throw from their callbacks.
- * promises.ts compares what each call was told with the logs.
+ * guarantees.ts compares what each call was told with the logs.
  */
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { Call } from "../call.js";
@@ -12,9 +12,9 @@ import type { Program } from "../program.js";
 import { checkResults } from "../results.js";
 import { Caller, describe } from "./caller.js";
 import type { CarelessCall } from "./caller.js";
+import { Guarantees } from "./guarantees.js";
 import { Pipeline } from "./pipeline.js";
 import type { CarelessPlan } from "./plan.js";
-import { Guarantees } from "./promises.js";
 
 export function careless(scene: Scene, plan: CarelessPlan): Feature {
   const programs = new CarelessPrograms(scene, plan);

@@ -2,7 +2,7 @@
  * Adds jobs with options of their own. It checks that an id has one job at a time and is then free
  * again, and that no job starts before a more urgent one that was ready.
  */
-import type { AddedJob } from "../../../../src/client/core/queues/adder.js";
+import type { AddedJob } from "../../../../src/client/core/queues/job-producer.js";
 import { priorities } from "../../../../src/common/api/queues.js";
 import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.js";
 import { isRefused } from "../call.js";

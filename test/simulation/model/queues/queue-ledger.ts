@@ -3,9 +3,9 @@
  * entry can change a job several times, so this watches the single changes.
  */
 import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues.js";
-import { QueueTable } from "../../../../src/machine/queues/queue-table.js";
-import type { Queue, QueueChange } from "../../../../src/machine/queues/queue-table.js";
 import { crashError, expiryError } from "../../../../src/service/queues/crashes.js";
+import { QueueTable } from "../../../../src/state-machine/queues/queue-table.js";
+import type { Queue, QueueChange } from "../../../../src/state-machine/queues/queue-table.js";
 import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
 import type { Moment, TrueLog, TrueRecord } from "../ledger.js";
 

@@ -13,7 +13,7 @@ import type { Handle } from "../handle.js";
 import type { TrueLog, TrueRecord } from "../ledger.js";
 import type { Program } from "../program.js";
 import { eventLogOf, isEventLog } from "../queues/plan.js";
-import type { DiskResidue } from "./traces.js";
+import type { DiskResidue } from "./disk-residue.js";
 
 type State = Erasure["state"];
 const states: readonly State[] = ["pending", "values-removed", "done"];

@@ -57,7 +57,7 @@ export class RemovalLedger {
       if (nth % 2 === 0) continue;
       for (const record of run.filter(({ removed }) => removed === undefined)) {
         record.removed = moment;
-        // bucket/giving-up.ts checks the records that an operator gives up.
+        // bucket/accept-damage.ts checks the records that an operator gives up.
         if (lost === undefined) this.#removed.push(record);
         else this.givenUp.push(record);
       }

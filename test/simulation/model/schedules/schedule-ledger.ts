@@ -5,8 +5,8 @@
 import { scheduledAtHeader } from "../../../../src/common/api/schedules.js";
 import { decodeRecord } from "../../../../src/common/record.js";
 import type { LogRecord } from "../../../../src/common/record.js";
-import { ScheduleTable } from "../../../../src/machine/schedule-table.js";
-import type { ScheduleChange } from "../../../../src/machine/schedule-table.js";
+import { ScheduleTable } from "../../../../src/state-machine/schedule-table.js";
+import type { ScheduleChange } from "../../../../src/state-machine/schedule-table.js";
 import type { TrueLog, TrueRecord } from "../ledger.js";
 import type { QueueLedgerParts } from "../queues/queue-ledger.js";
 

@@ -1,7 +1,7 @@
 /** A simulated disk that several processes share, with a lock for each of its directories. */
 import { DiskError } from "../../../../src/storage/disk/disk.js";
 import type { Disk, DiskFile } from "../../../../src/storage/disk/disk.js";
-import { ReadLatency } from "../../../../src/storage/disk/read-ages.js";
+import { ReadLatency } from "../../../../src/storage/disk/read-latency.js";
 import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 
 const never = async <T>(): Promise<T> => new Promise<T>(() => undefined);

@@ -5,13 +5,13 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import { UsageError } from "../../../../src/common/usage-error.js";
 import {
   keepBackup,
   locationOf,
   openBackup,
   withDiskErrors,
-} from "../../../../src/cli/proglog/backup/backup-place.js";
+} from "../../../../src/cli/proglog/backup/backup-location.js";
+import { UsageError } from "../../../../src/common/usage-error.js";
 import { BackupProgress, roundBytes } from "../../../../src/cli/proglog/backup/backup-progress.js";
 import { backupOptions } from "../../../../src/cli/proglog/backup/backup.js";
 import { LogSource } from "../../../../src/cli/proglog/backup/log-source.js";

@@ -4,7 +4,7 @@ import { PassThrough, Readable } from "node:stream";
 import { expect } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import type { ProglogContext } from "../../../../src/cli/proglog/surroundings.js";
+import type { ProglogContext } from "../../../../src/cli/proglog/process-context.js";
 import type { Client } from "../../../../src/client/client.js";
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
 

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import type { ProglogContext } from "../../../../src/cli/proglog/surroundings.js";
+import type { ProglogContext } from "../../../../src/cli/proglog/process-context.js";
 import { ClientLog } from "../../../../src/client/grpc/client-log.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, startNode } from "../../../../src/index.js";

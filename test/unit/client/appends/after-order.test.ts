@@ -7,8 +7,8 @@ import { partsOf } from "../../../../src/client/core/log-base.js";
 import { HeldJob } from "../../../../src/client/core/queues/job.js";
 import type { AnyJob, LeaseHolder } from "../../../../src/client/core/queues/job.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { watch } from "../grpc/hand-nodes.js";
-import { range, simulated, textsOf } from "../pipelines/scene.js";
+import { watch } from "../grpc/manual-nodes.js";
+import { range, simulated, textsOf } from "../pipelines/fixture.js";
 import { scripted } from "./scripted.js";
 
 function jobOf(client: Client): AnyJob {

@@ -2,8 +2,8 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import { refusal } from "../grpc/fake-cluster.js";
-import { watch } from "../grpc/hand-nodes.js";
-import { turns } from "../hand-clock.js";
+import { watch } from "../grpc/manual-nodes.js";
+import { turns } from "../manual-clock.js";
 import { scripted } from "./scripted.js";
 import type { Reply, Scripted } from "./scripted.js";
 

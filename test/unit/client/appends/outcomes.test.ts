@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Client } from "../../../../src/client/client.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { watch } from "../grpc/hand-nodes.js";
+import { watch } from "../grpc/manual-nodes.js";
 import { scripted } from "./scripted.js";
 import type { Reply } from "./scripted.js";
 

@@ -6,8 +6,8 @@ import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-re
 import { partsOf } from "../../../../src/client/core/log-base.js";
 import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
 import { olderServerError } from "../../../../src/common/api/older-servers.js";
-import { watch } from "../grpc/hand-nodes.js";
-import { endsOf, range, simulated } from "../pipelines/scene.js";
+import { watch } from "../grpc/manual-nodes.js";
+import { endsOf, range, simulated } from "../pipelines/fixture.js";
 import { scripted } from "./scripted.js";
 
 type Step = (log: ClientLog, after: CursorRecord, client: Client) => Promise<unknown>;

@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 
 import { KnownPosition } from "../../../../src/client/core/appends/known-position.js";
-import { manualHttp, watch } from "../fetch/http-desk.js";
+import { manualHttp, watch } from "../fetch/manual-http.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { ManualClock } from "../hand-clock.js";
+import { ManualClock } from "../manual-clock.js";
 
 test("the first appends to a log share one lookup", async () => {
   const { client, next, requests } = manualHttp();

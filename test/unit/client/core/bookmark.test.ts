@@ -5,12 +5,12 @@ import {
   Bookmark,
   checkFingerprint,
   isReplaced,
-} from "../../../../src/client/core/loops/bookmark.js";
-import type { Fingerprint } from "../../../../src/client/core/loops/bookmark.js";
-import { linesOf, manualHttp, shown, watchLoop } from "../fetch/http-desk.js";
+} from "../../../../src/client/core/consumers/bookmark.js";
+import type { Fingerprint } from "../../../../src/client/core/consumers/bookmark.js";
+import { linesOf, manualHttp, shown, watchLoop } from "../fetch/manual-http.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes } from "../grpc/hand-nodes.js";
-import { turns } from "../hand-clock.js";
+import { ManualNodes } from "../grpc/manual-nodes.js";
+import { turns } from "../manual-clock.js";
 
 const mark: Fingerprint = { offset: 6, timestampMs: 5, digest: () => "a" };
 

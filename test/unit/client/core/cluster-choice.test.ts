@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { ClusterChoice } from "../../../../src/client/core/cluster-choice.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { unlessAborted } from "../../../../src/common/abort.js";
-import { ManualClock } from "../hand-clock.js";
+import { ManualClock } from "../manual-clock.js";
 
 /** @param answers For each server: its cluster and node, such as `A1`, or how it abstains. */
 function begin(answers: string[], servers = answers.map((_, nth) => `s${nth}`)) {

@@ -6,7 +6,7 @@ import { verdictOf } from "../../../../src/client/core/cluster-rules.js";
 import type { CastBallot } from "../../../../src/client/core/cluster-rules.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { sleep } from "../../../../src/common/clock.js";
-import { ManualClock } from "../hand-clock.js";
+import { ManualClock } from "../manual-clock.js";
 
 /** `A1` is a node of cluster A. With `-` it has no leader, and with `?` its address was told. */
 function ballotOf(node: string): CastBallot {

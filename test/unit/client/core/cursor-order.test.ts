@@ -6,9 +6,9 @@ import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import type { ErrorCode } from "../../../../src/common/errors.js";
 import type { CursorMove, CursorRequest } from "../../../../src/common/api/log-description.js";
 import { callsOf } from "../answers.js";
+import { watch } from "../fetch/manual-http.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { ManualClock, turns } from "../hand-clock.js";
-import { watch } from "../fetch/http-desk.js";
+import { ManualClock, turns } from "../manual-clock.js";
 
 const place = { log: "default", name: "till", id: 3 };
 const cursor = { ...place, offset: 10, lag: 0, holder: null, epoch: 7, movedAt: "" };

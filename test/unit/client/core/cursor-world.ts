@@ -1,15 +1,15 @@
 /**
  * Workers of both clients that share a cursor of one log in memory. The rules for cursors are the
- * real ones (src/machine/cursor-table.ts). The test moves the clock, and decides what becomes of
- * each change of the cursor.
+ * real ones (src/state-machine/cursor-table.ts). The test moves the clock, and decides what becomes
+ * of each change of the cursor.
  */
 import { randomUUID } from "node:crypto";
 
 import { onTestFinished } from "vitest";
 
 import { InternalClient } from "../../../../src/client/client.js";
+import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.js";
 import { HttpClient } from "../../../../src/client/http.js";
-import { ProcessKeepAlive } from "../../../../src/client/core/open-calls.js";
 import { unlessAborted } from "../../../../src/common/abort.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
@@ -20,9 +20,9 @@ import type {
 import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { problemAnswer } from "../../../../src/http/response/problem.js";
-import { CursorTable } from "../../../../src/machine/cursor-table.js";
-import type { CursorChange } from "../../../../src/machine/cursor-table.js";
 import { cursorError } from "../../../../src/replica/refusals.js";
+import { CursorTable } from "../../../../src/state-machine/cursor-table.js";
+import type { CursorChange } from "../../../../src/state-machine/cursor-table.js";
 import type { CursorRow } from "../../../../src/storage/checkpoint/rows.js";
 import { PulledBatches } from "../../../../src/testing/simulated/pulled-batches.js";
 import { randomFrom } from "../../storage/simulated.js";
@@ -30,7 +30,7 @@ import { statusOf } from "../grpc/fake-cluster.js";
 import { FakeWeb } from "../fetch/fake-web.js";
 import { nodeOf } from "../answers.js";
 import type { NodeAnswers } from "../answers.js";
-import { ManualClock } from "../hand-clock.js";
+import { ManualClock } from "../manual-clock.js";
 
 export const clientKinds = ["gRPC", "HTTP"] as const;
 export type ClientKind = (typeof clientKinds)[number];

@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { errorIn } from "../../../../src/client/core/error-context.js";
 import { ProglogError } from "../../../../src/index.js";
-import { simulated, withHttp } from "../pipelines/scene.js";
+import { simulated, withHttp } from "../pipelines/fixture.js";
 import { all } from "../queues/cluster.js";
 
 async function expectContext(call: Promise<unknown>, fields: object): Promise<void> {

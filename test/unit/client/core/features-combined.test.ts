@@ -6,9 +6,9 @@ import { setTimeout } from "node:timers/promises";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
+import { restoreMsMin } from "../../../../src/client/core/consumers/bookmark.js";
 import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
 import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import { restoreMsMin } from "../../../../src/client/core/loops/bookmark.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode } from "../../../../src/index.js";

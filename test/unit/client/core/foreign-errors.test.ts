@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/index.js";
-import { simulated } from "../pipelines/scene.js";
+import { simulated } from "../pipelines/fixture.js";
 import { all } from "../queues/cluster.js";
 
 const foreign = new ProglogError("unknown-log", "There is no such log.");

@@ -7,7 +7,7 @@ import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
 import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import { KeyLock } from "../../../../src/client/core/keys/key-lock.js";
 import { callsOf } from "../answers.js";
-import { ManualClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../manual-clock.js";
 
 /** Takes turns for the key `a`, and notes who has had one. */
 function start() {

@@ -5,7 +5,7 @@ import { ProglogError } from "../../../../src/common/errors.js";
 import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.js";
 import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { manualHttp, shown, watch } from "../fetch/http-desk.js";
+import { manualHttp, shown, watch } from "../fetch/manual-http.js";
 
 test.each([
   { limit: 0 },

@@ -13,9 +13,9 @@ import { sleep } from "../../../../src/common/clock.js";
 import { keyConditionsMax } from "../../../../src/common/api/keys.js";
 import { randomFrom } from "../../storage/simulated.js";
 import { callsOf } from "../answers.js";
+import { watch } from "../fetch/manual-http.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { ManualClock, turns } from "../hand-clock.js";
-import { watch } from "../fetch/http-desk.js";
+import { ManualClock, turns } from "../manual-clock.js";
 
 interface Terms extends KeyUpdateOptions {
   readonly ifUnchanged?: IfUnchanged | undefined;

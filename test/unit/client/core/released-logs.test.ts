@@ -14,7 +14,7 @@ import { HttpClient } from "../../../../src/client/http.js";
 import { ConsumeBatchesRequest, LogClient } from "../../../../src/gen/log/v1/log.js";
 import { Client, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode } from "../../../../src/index.js";
-import { channelOptions } from "../../../../src/wire/held-channel.js";
+import { channelOptions } from "../../../../src/wire/managed-channel.js";
 
 setFlagsFromString("--expose-gc");
 const collect = runInNewContext("gc") as () => void;

@@ -9,7 +9,7 @@ import { HttpClient } from "../../../../src/client/http.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { Client, startNode } from "../../../../src/index.js";
 import type { ConsumeOptions, Transaction } from "../../../../src/index.js";
-import { watch, watchLoop } from "../fetch/http-desk.js";
+import { watch, watchLoop } from "../fetch/manual-http.js";
 
 const kinds = ["gRPC", "HTTP"] as const;
 const replaced = { code: "offset-out-of-range", message: expect.stringContaining("another log") };

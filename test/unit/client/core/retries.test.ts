@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { readRules, withRetries } from "../../../../src/client/core/retries.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { ManualClock } from "../hand-clock.js";
+import { ManualClock } from "../manual-clock.js";
 
 const rules = {
   read: readRules,

@@ -4,9 +4,9 @@ import { expect, onTestFinished, test } from "vitest";
 import { SharedBuffer } from "../../../../src/client/core/shared-buffer.js";
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { manualHttp, watch } from "../fetch/http-desk.js";
-import { turns } from "../hand-clock.js";
+import { manualHttp, watch } from "../fetch/manual-http.js";
 import { backlogOf } from "../grpc/backlogs.js";
+import { turns } from "../manual-clock.js";
 
 const bufferedBytesMax = 8000;
 /** As a record, it takes 100 bytes. */

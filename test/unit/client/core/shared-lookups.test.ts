@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { SharedLookups } from "../../../../src/client/core/shared-lookups.js";
-import { turns } from "../hand-clock.js";
+import { turns } from "../manual-clock.js";
 
 test("a caller never joins a request that is already sent", async () => {
   const lookups = new SharedLookups();

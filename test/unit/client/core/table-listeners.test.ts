@@ -5,7 +5,7 @@ import { Table } from "../../../../src/client/core/keys/table.js";
 import type { Keyed } from "../../../../src/client/core/keys/table.js";
 import { systemRandom } from "../../../../src/common/system.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { ManualClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../manual-clock.js";
 
 const mistake = new Error("the program's mistake");
 const failing = {

@@ -11,7 +11,7 @@ import { ConsumedRecord, rowOf } from "../../../../src/client/grpc/record.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
 import type { RunningNode } from "../../../../src/index.js";
-import { turns } from "../hand-clock.js";
+import { turns } from "../manual-clock.js";
 
 const quietCount = 2000;
 /** With these between two quiet keys, each quiet key is in another 8 KiB of the log. */

@@ -2,7 +2,7 @@
 import { expect, test, vi } from "vitest";
 
 import { TokenSource } from "../../../../src/client/core/token.js";
-import { ManualClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../manual-clock.js";
 
 const { signal } = new AbortController();
 

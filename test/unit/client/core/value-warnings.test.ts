@@ -5,7 +5,7 @@ import { z } from "zod";
 import { json } from "../../../../src/index.js";
 import type { Client, StandardSchema } from "../../../../src/index.js";
 import { refusedWith } from "../../../support/refused.js";
-import { range, withHttp } from "../pipelines/scene.js";
+import { range, withHttp } from "../pipelines/fixture.js";
 import { all, start } from "../queues/cluster.js";
 
 const overHttp = withHttp();

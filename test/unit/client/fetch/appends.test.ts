@@ -13,11 +13,11 @@ import { startGateway } from "../../http/harness.js";
 import { MemoryLog } from "../../http/memory-services.js";
 import { scripted } from "../appends/scripted.js";
 import { failureOf } from "../grpc/fake-cluster.js";
-import { ManualClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../manual-clock.js";
 import { abstaining, FakeWeb } from "./fake-web.js";
-import { linesOf, manualHttp, shown, timestampMs, watch, watchLoop } from "./http-desk.js";
-import type { Asked } from "./http-desk.js";
-import { fixtureOf, Writing } from "./scene.js";
+import { fixtureOf, Writing } from "./fixture.js";
+import { linesOf, manualHttp, shown, timestampMs, watch, watchLoop } from "./manual-http.js";
+import type { Asked } from "./manual-http.js";
 
 test("an append doesn't wait for a request whose callers have all left or timed out", async () => {
   const { log, clock, client } = scripted.HttpClient(["silence", "applied"]);

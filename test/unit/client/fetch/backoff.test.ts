@@ -1,7 +1,7 @@
 /** How often an `HttpClient` tries again. The desk's client always draws the longest pause. */
 import { expect, test } from "vitest";
 
-import { manualHttp } from "./http-desk.js";
+import { manualHttp } from "./manual-http.js";
 
 test.each([
   ["produce", "no-leader", [11, 25]],

@@ -3,8 +3,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { webClock, webRandom } from "../../../../src/client/core/web-system.js";
 import type { HttpCallOptions, HttpClient } from "../../../../src/client/http.js";
-import { turns } from "../hand-clock.js";
-import { linesOf, manualHttp, shown, timestampMs, watch } from "./http-desk.js";
+import { turns } from "../manual-clock.js";
+import { linesOf, manualHttp, shown, timestampMs, watch } from "./manual-http.js";
 
 test("each try of a read gets twice the time of the one before, up to 8 seconds", async () => {
   const { client, clock, next } = manualHttp();

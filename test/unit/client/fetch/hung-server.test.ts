@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 
 import { HttpClient } from "../../../../src/client/http.js";
 import { unlessAborted } from "../../../../src/common/abort.js";
-import { ManualClock } from "../hand-clock.js";
-import { manualHttp, timestamp, watch } from "./http-desk.js";
+import { ManualClock } from "../manual-clock.js";
+import { manualHttp, timestamp, watch } from "./manual-http.js";
 
 const servers = ["a", "b", "c"].map((name) => `http://${name}.test`);
 

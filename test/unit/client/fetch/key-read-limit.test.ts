@@ -4,7 +4,7 @@ import { expect, test, vi } from "vitest";
 import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import { KeyReadLimit } from "../../../../src/client/fetch/key-read-limit.js";
 import { callsOf } from "../answers.js";
-import { ManualClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../manual-clock.js";
 
 function start(global: string) {
   const clock = new ManualClock();

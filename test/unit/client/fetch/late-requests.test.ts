@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { HttpClient } from "../../../../src/client/http.js";
 import { startNode } from "../../../../src/index.js";
 import type { RunningNode } from "../../../../src/index.js";
-import { manualHttp, watch } from "./http-desk.js";
+import { manualHttp, watch } from "./manual-http.js";
 
 let directory: string;
 let node: RunningNode;

@@ -14,7 +14,7 @@ import { startNode } from "../../../../src/index.js";
 import type { RunningNode } from "../../../../src/index.js";
 import { until } from "../../../support/cluster/poll.js";
 import { abstaining } from "./fake-web.js";
-import { manualHttp, shown, watch } from "./http-desk.js";
+import { manualHttp, shown, watch } from "./manual-http.js";
 
 let directory: string;
 let node: RunningNode;

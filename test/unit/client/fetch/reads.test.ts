@@ -5,8 +5,9 @@ import { HttpClient, json } from "../../../../src/client/http.js";
 import { startGateway } from "../../http/harness.js";
 import { MemoryNode } from "../../http/memory-services.js";
 import { failureOf, until } from "../grpc/fake-cluster.js";
-import { ManualClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../manual-clock.js";
 import { abstaining, FakeWeb } from "./fake-web.js";
+import { fixtureOf, Reading, Writing } from "./fixture.js";
 import {
   linesOf,
   manualHttp,
@@ -15,8 +16,7 @@ import {
   timestampMs,
   watch,
   watchLoop,
-} from "./http-desk.js";
-import { fixtureOf, Reading, Writing } from "./scene.js";
+} from "./manual-http.js";
 
 test("a loop gives the same records whatever size the parts of an answer have", async () => {
   const bytes = new TextEncoder().encode(`\n${linesOf(0)}\r\n${linesOf(1, 2)} `);

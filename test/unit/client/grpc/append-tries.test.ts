@@ -1,9 +1,9 @@
 /** The tries of an append over gRPC. ../appends/both-clients.test.ts has the common rules. */
 import { describe, expect, test } from "vitest";
 
+import { turns } from "../manual-clock.js";
 import { refusal } from "./fake-cluster.js";
-import { turns } from "../hand-clock.js";
-import { AppendStream, leaderIs, ManualNodes, watch } from "./hand-nodes.js";
+import { AppendStream, leaderIs, ManualNodes, watch } from "./manual-nodes.js";
 
 function summaryOf({ address, isCancelled, texts }: AppendStream) {
   return [address, isCancelled ? "cancelled" : "open", texts];

@@ -8,7 +8,7 @@ import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
-import { turns } from "../hand-clock.js";
+import { turns } from "../manual-clock.js";
 import { backlogOf } from "./backlogs.js";
 
 function call(text = "x"): ProduceCall {

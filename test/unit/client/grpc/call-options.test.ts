@@ -11,7 +11,7 @@ import {
 import { secretsFrom } from "../../../../src/client/grpc/secrets.js";
 import { linkedAbort, onAbort } from "../../../../src/common/abort.js";
 import { tracesMax } from "../../../../src/common/traceparent.js";
-import { ManualClock } from "../hand-clock.js";
+import { ManualClock } from "../manual-clock.js";
 
 function trace(nth: number, flags: "00" | "01"): string {
   return `00-${String(nth + 1).padStart(32, "0")}-${"1".repeat(16)}-${flags}`;

@@ -8,9 +8,9 @@ import { MessageChannel } from "node:worker_threads";
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import { Client, InternalClient } from "../../../../src/client/client.js";
+import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.js";
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
 import { HttpClient } from "../../../../src/client/http.js";
-import { ProcessKeepAlive } from "../../../../src/client/core/open-calls.js";
 import type { ClientOptions } from "../../../../src/client/grpc/options.js";
 import type { ConsumedRecord } from "../../../../src/client/grpc/record.js";
 import { encodeRecords } from "../../../../src/common/record.js";
@@ -20,7 +20,7 @@ import { requireAddress } from "../../../../src/wire/addresses.js";
 import { failureOf, FakeCluster, refusal, statusOf, until } from "./fake-cluster.js";
 import { nodeOf } from "../answers.js";
 import type { NodeAnswers } from "../answers.js";
-import { ManualClock } from "../hand-clock.js";
+import { ManualClock } from "../manual-clock.js";
 
 function clientOf(cluster: FakeCluster, options: Partial<ClientOptions> = {}): Client {
   const client = new Client({ servers: cluster.addresses, ...options });

@@ -2,8 +2,8 @@
  * Fake nodes for tests of the client: gRPC servers in this process that share one log in memory.
  * Tests can switch on every fault that a client must handle.
  *
- * The log detects duplicates with the real code (src/machine/producers.ts), so its content shows
- * whether each record was appended once.
+ * The log detects duplicates with the real code (src/state-machine/producers.ts), so its content
+ * shows whether each record was appended once.
  */
 import { Metadata, Server, ServerCredentials, status } from "@grpc/grpc-js";
 import type {
@@ -37,11 +37,11 @@ import type {
   ProduceBatchRequest,
   ProduceBatchResponse,
 } from "../../../../src/gen/log/v1/log.js";
-import { Producers } from "../../../../src/machine/producers.js";
 import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
 import { spansIn } from "../../../../src/common/api/record-match.js";
 import { finish } from "../../../../src/common/work-budget.js";
 import { matchesIn, progressTo } from "../../../../src/service/records/match-reader.js";
+import { Producers } from "../../../../src/state-machine/producers.js";
 import { logToWire } from "../../../../src/wire/logs.js";
 
 const timestampMs = 1_700_000_000_000;

@@ -3,11 +3,11 @@ import { PassThrough } from "node:stream";
 
 import { expect, test, vi } from "vitest";
 
-import { LivenessProbe } from "../../../../src/client/core/lookout.js";
+import { LivenessProbe } from "../../../../src/client/core/liveness-probe.js";
 import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
 import { hedged } from "../../../../src/client/grpc/hedged-reads.js";
 import type { CallLimits } from "../../../../src/client/grpc/node-calls.js";
-import { ManualClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../manual-clock.js";
 
 const never = new Promise<never>(() => undefined);
 const limits = { timeoutMs: 60_000 };

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 
 import type { ProglogError } from "../../../../src/common/errors.js";
 import type { LogDescription } from "../../../../src/common/api/log-description.js";
+import { turns } from "../manual-clock.js";
 import { refusal } from "./fake-cluster.js";
-import { turns } from "../hand-clock.js";
-import { ManualNodes, watch } from "./hand-nodes.js";
+import { ManualNodes, watch } from "./manual-nodes.js";
 
 interface Orders {
   /** The number of the log. Undefined while it doesn't exist. */

@@ -8,9 +8,9 @@ import type { ClientOptions } from "../../../../src/client/grpc/options.js";
 import { json } from "../../../../src/client/grpc/record.js";
 import type { Clock } from "../../../../src/common/clock.js";
 import { systemClock } from "../../../../src/common/system.js";
-import { turns } from "../hand-clock.js";
+import { turns } from "../manual-clock.js";
 import { failureOf, FakeCluster, refusal, until } from "./fake-cluster.js";
-import { ManualNodes } from "./hand-nodes.js";
+import { ManualNodes } from "./manual-nodes.js";
 
 function clientOf(cluster: FakeCluster, options: Partial<ClientOptions> = {}): Client {
   const client = new Client({ servers: cluster.addresses, ...options });

@@ -4,9 +4,9 @@ import { describe, expect, test } from "vitest";
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
 import { present } from "../../../../src/common/assert.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
+import { turns } from "../manual-clock.js";
 import { refusal } from "./fake-cluster.js";
-import { turns } from "../hand-clock.js";
-import { ManualNodes, watch } from "./hand-nodes.js";
+import { ManualNodes, watch } from "./manual-nodes.js";
 
 /** Nodes that fail reads with these errors in turn, and then keep failing with the last one. */
 function failingWith(...errors: readonly ProglogError[]) {

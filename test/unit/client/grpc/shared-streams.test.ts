@@ -9,7 +9,7 @@ import type { Clock } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { BatchRequest, BatchResponse, Multiplexed } from "../../../../src/wire/log-codec.js";
 import { separate } from "../../../../src/wire/log-codec.js";
-import { ManualClock, turns } from "../hand-clock.js";
+import { ManualClock, turns } from "../manual-clock.js";
 
 class Call extends EventEmitter {
   readableEnded = true;

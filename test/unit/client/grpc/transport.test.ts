@@ -6,9 +6,9 @@ import type { CallLimits } from "../../../../src/client/grpc/node-calls.js";
 import { present } from "../../../../src/common/assert.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
 import type { LogDescription } from "../../../../src/common/api/log-description.js";
+import { turns } from "../manual-clock.js";
 import { refusal } from "./fake-cluster.js";
-import { turns } from "../hand-clock.js";
-import { leaderIs, ManualNodes, watch } from "./hand-nodes.js";
+import { leaderIs, ManualNodes, watch } from "./manual-nodes.js";
 
 /** The calls with which a client finds the log that it deletes. */
 const findsLog = {

@@ -1,10 +1,10 @@
 /** `batches()` yields the records of `consume()` in lists, and reading ahead skips none. */
 import { describe, expect, test } from "vitest";
 
-import { ManualNodes, watch } from "../grpc/hand-nodes.js";
-import { turns } from "../hand-clock.js";
+import { ManualNodes, watch } from "../grpc/manual-nodes.js";
+import { turns } from "../manual-clock.js";
 import { all } from "../queues/cluster.js";
-import { range, simulated, withHttp } from "./scene.js";
+import { range, simulated, withHttp } from "./fixture.js";
 
 async function overGrpc() {
   const scene = await simulated();

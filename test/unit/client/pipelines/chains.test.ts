@@ -1,7 +1,7 @@
 /** Several appends are under way, and keep their order. */
 import { expect, test } from "vitest";
 
-import { Producers } from "../../../../src/machine/producers.js";
+import { Producers } from "../../../../src/state-machine/producers.js";
 import {
   decodeBatchRequest,
   decodeBatchResponse,
@@ -9,9 +9,9 @@ import {
   encodeBatchResponse,
 } from "../../../../src/wire/log-codec.js";
 import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes, watch } from "../grpc/hand-nodes.js";
-import { turns } from "../hand-clock.js";
-import { range, simulated, textsOf } from "./scene.js";
+import { ManualNodes, watch } from "../grpc/manual-nodes.js";
+import { turns } from "../manual-clock.js";
+import { range, simulated, textsOf } from "./fixture.js";
 
 async function chained(count: number, batchRecordsMax = 1) {
   const nodes = new ManualNodes();

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 
 import type { Client } from "../../../../src/index.js";
 import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "./scene.js";
+import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.js";
 
 async function ordersIn(source: Pick<Client, "consume" | "produceBatch">, count: number) {
   await source.produceBatch(range(count));

@@ -2,10 +2,10 @@
 import { describe, expect, test } from "vitest";
 
 import type { Client, ProglogError } from "../../../../src/index.js";
-import { ManualNodes, watch } from "../grpc/hand-nodes.js";
-import { turns } from "../hand-clock.js";
+import { ManualNodes, watch } from "../grpc/manual-nodes.js";
+import { turns } from "../manual-clock.js";
 import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "./scene.js";
+import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.js";
 
 const http = withHttp();
 const overGrpc = async () => simulated({ options: { maxRecordBytes: 1024 } });

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 
 import type { Client, ClientLog, CursorRecord } from "../../../../src/index.js";
 import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, withHttp } from "./scene.js";
+import { endsOf, range, simulated, withHttp } from "./fixture.js";
 
 interface Call {
   readonly client: Client;

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, textsOf } from "./scene.js";
+import { endsOf, range, simulated, textsOf } from "./fixture.js";
 
 async function loop(count: number) {
   const scene = await simulated({ options: { maxRecordBytes: 1024 } });

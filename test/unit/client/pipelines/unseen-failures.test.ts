@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 
 import type { Client, ClientLog, CursorRecord } from "../../../../src/index.js";
-import { range, simulated, withHttp } from "./scene.js";
+import { range, simulated, withHttp } from "./fixture.js";
 
 const overHttp = withHttp();
 async function overGrpc() {

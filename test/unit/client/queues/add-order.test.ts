@@ -3,8 +3,8 @@ import { expect, test, vi } from "vitest";
 
 import { unlessAborted } from "../../../../src/common/abort.js";
 import { present } from "../../../../src/common/assert.js";
-import { turns } from "../hand-clock.js";
-import { endsOf, range, textsOf, withHttp } from "../pipelines/scene.js";
+import { turns } from "../manual-clock.js";
+import { endsOf, range, textsOf, withHttp } from "../pipelines/fixture.js";
 import { all, start as simulated } from "./cluster.js";
 
 const start = withHttp();

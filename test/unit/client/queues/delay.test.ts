@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 
 import type { ClientLog, ConsumedRecord } from "../../../../src/index.js";
-import { manualHttp } from "../fetch/http-desk.js";
+import { manualHttp } from "../fetch/manual-http.js";
 import { all, start } from "./cluster.js";
 
 const hourMs = 3_600_000;

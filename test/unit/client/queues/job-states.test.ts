@@ -1,7 +1,7 @@
 /** What a program sees of a job's state, and what a worker does with cancellations and limits. */
 import { expect, test } from "vitest";
 
-import { Prefetch } from "../../../../src/client/core/queues/pace.js";
+import { Prefetch } from "../../../../src/client/core/queues/prefetch.js";
 import { all, fail, start } from "./cluster.js";
 
 test("a job is looked up in each state, and listed", async () => {

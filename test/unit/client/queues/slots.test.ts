@@ -1,7 +1,7 @@
 /** Which job gets a worker's free slot, and whose time counts against a job. */
 import { expect, test } from "vitest";
 
-import { Prefetch } from "../../../../src/client/core/queues/pace.js";
+import { Prefetch } from "../../../../src/client/core/queues/prefetch.js";
 import { GiveUp } from "../../../../src/index.js";
 import { start } from "./cluster.js";
 

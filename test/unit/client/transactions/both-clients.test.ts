@@ -4,7 +4,7 @@ import { z } from "zod";
 
 import type { Transaction } from "../../../../src/index.js";
 import { refusedWith } from "../../../support/refused.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/scene.js";
+import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/fixture.js";
 import { all, fail } from "../queues/cluster.js";
 
 const overHttp = withHttp();

@@ -6,7 +6,7 @@ import { z } from "zod";
 
 import { json } from "../../../../src/index.js";
 import { refusedWith } from "../../../support/refused.js";
-import { simulated, textsOf, withHttp } from "../pipelines/scene.js";
+import { simulated, textsOf, withHttp } from "../pipelines/fixture.js";
 import { fail } from "../queues/cluster.js";
 
 const overHttp = withHttp();

@@ -6,7 +6,7 @@ import { onVersion } from "../../../../src/client/core/keys/key-stream.js";
 import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import { ReadSet } from "../../../../src/client/core/transactions/read-set.js";
 import { callsOf } from "../answers.js";
-import { ManualClock } from "../hand-clock.js";
+import { ManualClock } from "../manual-clock.js";
 
 test("of each log's reads in one second, the one with the highest offset is checked", async () => {
   const clock = new ManualClock();

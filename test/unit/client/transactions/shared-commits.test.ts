@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { AtomicProducer } from "../../../../src/client/core/atomic/atomic-producer.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { Transaction } from "../../../../src/index.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/scene.js";
+import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/fixture.js";
 
 const overHttp = withHttp();
 const key = "hot";

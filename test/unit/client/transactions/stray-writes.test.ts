@@ -7,7 +7,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { watchedTransactionsMax } from "../../../../src/client/core/transactions/stray-writes.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import type { Client } from "../../../../src/index.js";
-import { range, simulated, textsOf, withHttp } from "../pipelines/scene.js";
+import { range, simulated, textsOf, withHttp } from "../pipelines/fixture.js";
 
 const overHttp = withHttp();
 const key = "k";

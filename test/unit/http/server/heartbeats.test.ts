@@ -1,7 +1,7 @@
 /** Streams stay open through load balancers, whatever happened to them before. */
 import { expect, test } from "vitest";
 
-import { ManualClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/manual-clock.js";
 import { eventually, RawClient, startGateway } from "../harness.js";
 
 const heartbeatMs = 15_000;

@@ -8,7 +8,7 @@ import { resolveHttpOptions } from "../../../../src/http/options.js";
 import { problemAnswer } from "../../../../src/http/response/problem.js";
 import { HttpServer } from "../../../../src/http/server.js";
 import { refusedWith } from "../../../support/refused.js";
-import { ManualClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/manual-clock.js";
 import {
   call,
   eventually,

@@ -13,7 +13,7 @@ import type { SegmentRequest } from "../../../../src/replica/repair/segment-exch
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
-import { add, openCommitLog, uncached } from "../../storage/commit-log/commit-log-bench.js";
+import { add, openCommitLog, uncached } from "../../storage/commit-log/commit-log-fixture.js";
 import { settledSegments } from "../../storage/settled-segments.js";
 import { manualClock, quickDisk, settled } from "../../storage/simulated.js";
 

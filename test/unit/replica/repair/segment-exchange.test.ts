@@ -8,7 +8,7 @@ import {
   segmentReadBytesMax,
 } from "../../../../src/replica/repair/segment-exchange.js";
 import { storeName } from "../../../../src/storage/commit-log/segment.js";
-import { add, openCommitLog } from "../../storage/commit-log/commit-log-bench.js";
+import { add, openCommitLog } from "../../storage/commit-log/commit-log-fixture.js";
 import { quickDisk } from "../../storage/simulated.js";
 
 const own = { log: 0, baseOffset: 0, endOffset: 9, bytes: 900, checksum: 1 };

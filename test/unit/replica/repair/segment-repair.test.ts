@@ -25,7 +25,7 @@ import {
   openCommitLog,
   readAll,
   uncached,
-} from "../../storage/commit-log/commit-log-bench.js";
+} from "../../storage/commit-log/commit-log-fixture.js";
 import { settledSegments } from "../../storage/settled-segments.js";
 import { manualClock, outcomeOf, quickDisk, settled } from "../../storage/simulated.js";
 

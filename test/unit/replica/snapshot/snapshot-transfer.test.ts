@@ -3,13 +3,13 @@ import { afterEach, describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { Member } from "../../../../src/raft/index.js";
-import type { FetchedSnapshot } from "../../../../src/replica/snapshot/snapshot-installing.js";
+import type { FetchedSnapshot } from "../../../../src/replica/snapshot/snapshot-installer.js";
 import type {
   SnapshotPart,
   SnapshotSource,
 } from "../../../../src/replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiver } from "../../../../src/replica/snapshot/snapshot-receiving.js";
-import { sendSnapshot, SnapshotSender } from "../../../../src/replica/snapshot/snapshot-sending.js";
+import { SnapshotReceiver } from "../../../../src/replica/snapshot/snapshot-receiver.js";
+import { sendSnapshot, SnapshotSender } from "../../../../src/replica/snapshot/snapshot-sender.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint, CheckpointStore } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
@@ -24,7 +24,7 @@ import {
   openCommitLog,
   readAll,
   uncached,
-} from "../../storage/commit-log/commit-log-bench.js";
+} from "../../storage/commit-log/commit-log-fixture.js";
 import { countingOpenFiles, manualClock, quickDisk, settled } from "../../storage/simulated.js";
 
 interface Sender {

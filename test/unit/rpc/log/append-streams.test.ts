@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import { status } from "@grpc/grpc-js";
 import { describe, expect, test } from "vitest";
 
-import { perMessageMax } from "../../../../src/common/api/append-terms.js";
+import { perMessageMax } from "../../../../src/common/api/append-batching.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { countRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
@@ -16,14 +16,14 @@ import type { ProduceStreamCall } from "../../../../src/rpc/log/produce-stream.j
 import { resolveRpcOptions } from "../../../../src/rpc/options.js";
 import { CallGate } from "../../../../src/rpc/server/call-gate.js";
 import type { CallContext } from "../../../../src/rpc/server/call-gate.js";
+import { AuthContext } from "../../../../src/security/auth-context.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
-import { AuthContext } from "../../../../src/security/visit.js";
 import { encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
 import { forwardedKey } from "../../../../src/wire/node-connection.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import { refusedWith } from "../../../support/refused.js";
-import { turns } from "../../client/hand-clock.js";
+import { turns } from "../../client/manual-clock.js";
 import {
   marked,
   nodeLimits,

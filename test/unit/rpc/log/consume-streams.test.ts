@@ -9,12 +9,12 @@ import { recordAttributes } from "../../../../src/common/record.js";
 import { Consistency } from "../../../../src/gen/log/v1/log.js";
 import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
+import { AuthContext } from "../../../../src/security/auth-context.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
-import { AuthContext } from "../../../../src/security/visit.js";
 import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
 import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
-import { ManualClock, turns } from "../../client/hand-clock.js";
+import { ManualClock, turns } from "../../client/manual-clock.js";
 import { recordsOf, startLoopback, until } from "../loopback.js";
 
 /** A call of a reader. Its connection takes messages only when the test says so. */

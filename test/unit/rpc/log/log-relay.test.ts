@@ -10,7 +10,7 @@ import type { PeerCallOptions } from "../../../../src/rpc/peer/peer-calls.js";
 import { Access } from "../../../../src/security/access.js";
 import type { CursorsService } from "../../../../src/service/api.js";
 import { accessContent } from "../../../support/security/tokens.js";
-import { ManualClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/manual-clock.js";
 import {
   ask,
   detailsOf,

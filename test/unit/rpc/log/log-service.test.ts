@@ -21,8 +21,8 @@ import type {
   ProduceResponse,
 } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
+import { AuthContext } from "../../../../src/security/auth-context.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
-import { AuthContext } from "../../../../src/security/visit.js";
 import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
 import { Tails } from "../../../../src/service/records/tails.js";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { NameLookups } from "../../../../src/rpc/peer/name-lookups.js";
-import { turns } from "../../client/hand-clock.js";
+import { turns } from "../../client/manual-clock.js";
 
 function world() {
   const started: string[] = [];

@@ -22,7 +22,7 @@ import type {
 } from "../../../../src/service/api.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import { refusedWith } from "../../../support/refused.js";
-import { ManualClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/manual-clock.js";
 import { ask, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
 
 const relayed = { isForwarded: true };

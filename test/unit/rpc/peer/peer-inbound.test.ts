@@ -10,7 +10,7 @@ import { handshakeMetadata } from "../../../../src/rpc/peer/peer-handshake.js";
 import type { PeerStreamKind } from "../../../../src/rpc/peer/peer-handshake.js";
 import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
 import { encodeMessage } from "../../../../src/rpc/peer/raft-codec.js";
-import { ManualClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/manual-clock.js";
 import { testClusterId } from "./peer-net.js";
 
 function memberOf(digit: number): NodeInfo {

@@ -14,7 +14,7 @@ import type { SnapshotHandler } from "../../../../src/rpc/peer/snapshot-stream.j
 import { snapshotHandler, snapshotSource } from "../../../../src/rpc/peer/snapshot-wire.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { refusedWith } from "../../../support/refused.js";
-import { ManualClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/manual-clock.js";
 import { until } from "../../replica/transport-contract.js";
 import { pause, startNode } from "./peer-net.js";
 import type { PeerNodeOptions } from "./peer-net.js";

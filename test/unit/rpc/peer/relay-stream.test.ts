@@ -4,7 +4,7 @@ import { EventEmitter, getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 
 import type { ProduceBatchCall } from "../../../../src/client/grpc/node-calls.js";
-import { perMessageMax } from "../../../../src/common/api/append-terms.js";
+import { perMessageMax } from "../../../../src/common/api/append-batching.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { tracesMax } from "../../../../src/common/traceparent.js";
 import type { Span } from "../../../../src/observability/tracing.js";
@@ -13,7 +13,7 @@ import type { RelayLimits } from "../../../../src/rpc/peer/relay-stream.js";
 import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
 import type { AppendAnswer, AppendRequest } from "../../../../src/service/api.js";
 import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
-import { ManualClock, turns } from "../../client/hand-clock.js";
+import { ManualClock, turns } from "../../client/manual-clock.js";
 import { recordsOf } from "../loopback.js";
 
 /** A connection to the leader. It takes `room` messages before its buffer is full. */

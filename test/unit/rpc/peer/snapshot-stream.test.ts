@@ -9,7 +9,7 @@ import type {
   FetchSnapshotResponse,
 } from "../../../../src/gen/raft/v1/raft.js";
 import { sendSnapshot } from "../../../../src/rpc/peer/snapshot-stream.js";
-import { turns } from "../../client/hand-clock.js";
+import { turns } from "../../client/manual-clock.js";
 
 test("ends when the receiver disconnects while parts wait for the connection", async () => {
   // grpc-js never calls back for a write that was under way when the connection broke.

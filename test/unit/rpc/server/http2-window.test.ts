@@ -12,7 +12,7 @@ import {
   enlargeServerWindow,
   serverChannelOptions,
 } from "../../../../src/rpc/server/http2-window.js";
-import { channelOptions, windowBytes } from "../../../../src/wire/held-channel.js";
+import { channelOptions, windowBytes } from "../../../../src/wire/managed-channel.js";
 import { canAllowResets, ping, survivesResets } from "../resets.js";
 
 const smallWindowBytes = 65_535;

@@ -13,7 +13,7 @@ import { ProglogError } from "../../../../src/common/errors.js";
 import type { ConsumeResponse } from "../../../../src/gen/log/v1/log.js";
 import { resolveRpcOptions } from "../../../../src/rpc/options.js";
 import type { CursorsService } from "../../../../src/service/api.js";
-import { ManualClock } from "../../client/hand-clock.js";
+import { ManualClock } from "../../client/manual-clock.js";
 import {
   ask,
   Collected,

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
-import { RoundRobin } from "../../../../src/service/bucket/turns.js";
+import { RoundRobin } from "../../../../src/service/bucket/round-robin.js";
 import { Eraser } from "../../../../src/service/cleaning/eraser.js";
 import { BucketError, KeptObjects } from "../../../../src/storage/bucket/bucket.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";

@@ -4,8 +4,8 @@ import { runInNewContext } from "node:vm";
 
 import { expect, test, vi } from "vitest";
 
-import { JobPages } from "../../../../src/machine/queues/job-pages.js";
-import { ReadyJobs } from "../../../../src/service/queues/lines.js";
+import { ReadyJobs } from "../../../../src/service/queues/ready-jobs.js";
+import { JobPages } from "../../../../src/state-machine/queues/job-pages.js";
 import { delayed, hourMs, named, start } from "./world.js";
 
 async function startWithKeys() {

@@ -10,7 +10,7 @@ import type { Delivery } from "../../../../src/service/records/tails.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import { HolesInLog } from "../../../support/holes-in-log.js";
 import { MemoryLog } from "../../../support/memory-log.js";
-import { ManualClock, turns } from "../../client/hand-clock.js";
+import { ManualClock, turns } from "../../client/manual-clock.js";
 
 class Reader {
   readonly offsets: number[] = [];

@@ -5,10 +5,10 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
-import { producerLimits } from "../../../../src/machine/producers.js";
 import type { Appended } from "../../../../src/replica/proposals.js";
 import type { Replica } from "../../../../src/replica/replica.js";
 import { decidedOutcome } from "../../../../src/service/records/outcome.js";
+import { producerLimits } from "../../../../src/state-machine/producers.js";
 import { ReplicaNet, append as appendTexts, until } from "../../replica/replica-net.js";
 
 const records = encodeRecords([{ value: Buffer.from("x") }]);

@@ -4,7 +4,7 @@ import { isUtf8 } from "node:buffer";
 import { expect, onTestFinished } from "vitest";
 
 import type { KeyHistoryRequest, KeysRequest } from "../../../../src/common/api/key-pages.js";
-import { countBefore } from "../../../../src/common/count-before.js";
+import { countBefore } from "../../../../src/common/binary-search.js";
 import { erasureTombstone, holeOf } from "../../../../src/common/holes.js";
 import { encodeRecords, recordAttributes } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";

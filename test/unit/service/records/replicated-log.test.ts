@@ -4,7 +4,6 @@ import { afterEach, describe, expect, test } from "vitest";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
-import { producerLimits } from "../../../../src/machine/producers.js";
 import type { Replica } from "../../../../src/replica/replica.js";
 import type {
   AppendRequest,
@@ -14,6 +13,7 @@ import type {
 } from "../../../../src/service/api.js";
 import type { PeerCalls } from "../../../../src/service/peer-calls.js";
 import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
+import { producerLimits } from "../../../../src/state-machine/producers.js";
 import { storeName } from "../../../../src/storage/commit-log/segment.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { ReplicaNet, append, until } from "../../replica/replica-net.js";

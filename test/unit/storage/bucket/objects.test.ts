@@ -5,15 +5,18 @@ import { expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { encodeRecords } from "../../../../src/common/record.js";
-import { encodeParts } from "../../../../src/machine/command.js";
+import { encodeParts } from "../../../../src/state-machine/command.js";
 import {
   withInheritedObjects,
   withoutBucket,
 } from "../../../../src/storage/bucket/bucket-state.js";
 import { BucketError, KeptObjects, removeAll } from "../../../../src/storage/bucket/bucket.js";
-import { readSegmentKeys, SegmentKeysBuilder } from "../../../../src/storage/bucket/key-notes.js";
-import type { ReadKeyBytes } from "../../../../src/storage/bucket/key-notes.js";
 import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
+import {
+  readSegmentKeys,
+  SegmentKeysBuilder,
+} from "../../../../src/storage/bucket/segment-keys.js";
+import type { ReadKeyBytes } from "../../../../src/storage/bucket/segment-keys.js";
 import { buildSegmentObject, decodeIndex } from "../../../../src/storage/bucket/segment-object.js";
 import { newWriterId, originOf, withMark } from "../../../../src/storage/bucket/writers.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";

@@ -11,7 +11,7 @@ import {
   isReplacedBySnapshot,
 } from "../../../../src/storage/checkpoint/checkpoint-check.js";
 import { DamageError } from "../../../../src/storage/damage.js";
-import { EntryLocations } from "../../../../src/storage/raft-log/entry-places.js";
+import { EntryLocations } from "../../../../src/storage/raft-log/entry-locations.js";
 
 const checkpoint = { appliedIndex: 10, appliedTerm: 3 };
 

@@ -14,7 +14,7 @@ import { DamageError } from "../../../../src/storage/damage.js";
 import { DiskError } from "../../../../src/storage/disk/disk.js";
 import { gatedDisk } from "../gated-disk.js";
 import { outcomeOf, quickDisk, settled } from "../simulated.js";
-import { closeAll, open } from "./commit-logs-bench.js";
+import { closeAll, open } from "./commit-logs-fixture.js";
 import {
   afterPowerCut,
   filesIn,

@@ -11,7 +11,7 @@ import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { settledSegments } from "../settled-segments.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
-import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
+import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-fixture.js";
 
 test("a log is behind only until its records are written", async () => {
   const { log } = await openCommitLog(quickDisk());

@@ -15,7 +15,7 @@ import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoi
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { stride } from "../../../support/sample.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled, unevenDisk } from "../simulated.js";
-import { add, openCommitLog, readAll, uncached } from "./commit-log-bench.js";
+import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.js";
 
 const crashModes = ["lose-unsynced", "keep-some", "tear"] as const;
 

@@ -4,15 +4,15 @@ import { expect, onTestFinished, test } from "vitest";
 import { CommitLog, emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.js";
 import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
+import { SharedResources } from "../../../../src/storage/commit-log/shared-resources.js";
 import { TailCache } from "../../../../src/storage/commit-log/tail-cache.js";
-import { SharedResources } from "../../../../src/storage/commit-log/shares.js";
 import { writeAll } from "../../../../src/storage/disk/disk.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import type { DiskCall, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { gatedDisk } from "../gated-disk.js";
 import { manualClock, outcomeOf, quickDisk, settled } from "../simulated.js";
 import type { ManualClock } from "../simulated.js";
-import { add, readAll, smallLog, uncached } from "./commit-log-bench.js";
+import { add, readAll, smallLog, uncached } from "./commit-log-fixture.js";
 
 const path = segmentPath({ log: 0, baseOffset: 0 });
 

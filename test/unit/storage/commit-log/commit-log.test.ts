@@ -33,7 +33,7 @@ import {
   smallLog,
   uncached,
   valuesOf,
-} from "./commit-log-bench.js";
+} from "./commit-log-fixture.js";
 
 async function withDirectory(run: (disk: Disk) => Promise<void>): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), "proglog-commit-log-"));

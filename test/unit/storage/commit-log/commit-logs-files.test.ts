@@ -11,8 +11,8 @@ import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log
 import { indexName, logDirectory, storeName } from "../../../../src/storage/commit-log/segment.js";
 import type { DiskCall, DiskVerdict } from "../../../../src/testing/simulated/disk.js";
 import { quickDisk, randomFrom, settled } from "../simulated.js";
-import { add, checkpointOf, closeAll, crashed, open } from "./commit-logs-bench.js";
-import type { Node } from "./commit-logs-bench.js";
+import { add, checkpointOf, closeAll, crashed, open } from "./commit-logs-fixture.js";
+import type { Node } from "./commit-logs-fixture.js";
 
 afterEach(closeAll);
 

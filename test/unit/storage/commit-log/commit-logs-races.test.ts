@@ -7,8 +7,8 @@ import { afterEach, expect, test } from "vitest";
 import { incomingName, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { settled } from "../simulated.js";
-import { add, checkpointOf, closeAll, long, open, restarted } from "./commit-logs-bench.js";
-import type { Node } from "./commit-logs-bench.js";
+import { add, checkpointOf, closeAll, long, open, restarted } from "./commit-logs-fixture.js";
+import type { Node } from "./commit-logs-fixture.js";
 
 const directory = "logs/0000000001";
 const path = segmentPath({ log: 1, baseOffset: 0 });

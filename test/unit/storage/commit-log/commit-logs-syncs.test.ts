@@ -14,7 +14,7 @@ import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { gatedDisk } from "../gated-disk.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
-import { add as addBatch } from "./commit-log-bench.js";
+import { add as addBatch } from "./commit-log-fixture.js";
 import {
   add,
   checkpointOf,
@@ -24,8 +24,8 @@ import {
   open,
   restarted,
   textsOf,
-} from "./commit-logs-bench.js";
-import type { Node } from "./commit-logs-bench.js";
+} from "./commit-logs-fixture.js";
+import type { Node } from "./commit-logs-fixture.js";
 
 afterEach(closeAll);
 

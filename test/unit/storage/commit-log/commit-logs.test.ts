@@ -21,7 +21,7 @@ import {
   open,
   restarted,
   textsOf,
-} from "./commit-logs-bench.js";
+} from "./commit-logs-fixture.js";
 
 afterEach(closeAll);
 

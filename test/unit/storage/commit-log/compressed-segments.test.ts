@@ -15,8 +15,8 @@ import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { countingReads, quickDisk, randomFrom } from "../simulated.js";
-import { add, openCommitLog, readAll, uncached } from "./commit-log-bench.js";
-import * as named from "./commit-logs-bench.js";
+import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.js";
+import * as named from "./commit-logs-fixture.js";
 
 async function compress(log: CommitLog, ref: SegmentRef): Promise<void> {
   await log.replaceSegment(ref, async (draft) => {

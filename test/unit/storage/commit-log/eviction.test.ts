@@ -10,7 +10,7 @@ import type {
 import { Segment, logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
 import { quickDisk, settled } from "../simulated.js";
-import { checkpointOf, closeAll } from "./commit-logs-bench.js";
+import { checkpointOf, closeAll } from "./commit-logs-fixture.js";
 import {
   afterPowerCut,
   bytesAt,

@@ -9,8 +9,8 @@ import {
   segmentPath,
 } from "../../../../src/storage/commit-log/segment.js";
 import { DiskError, replaceFile } from "../../../../src/storage/disk/disk.js";
-import { checkpointOf, closeAll, open } from "./commit-logs-bench.js";
-import type { Node } from "./commit-logs-bench.js";
+import { checkpointOf, closeAll, open } from "./commit-logs-fixture.js";
+import type { Node } from "./commit-logs-fixture.js";
 import {
   afterPowerCut,
   bytesAt,

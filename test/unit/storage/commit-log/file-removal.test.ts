@@ -2,7 +2,7 @@
 import { afterEach, expect, test } from "vitest";
 
 import { namedDirectory } from "../../../../src/storage/commit-log/segment.js";
-import { add, checkpointOf, closeAll, open } from "./commit-logs-bench.js";
+import { add, checkpointOf, closeAll, open } from "./commit-logs-fixture.js";
 
 afterEach(closeAll);
 

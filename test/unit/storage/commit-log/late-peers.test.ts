@@ -4,7 +4,7 @@ import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.j
 import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { manualClock, quickDisk } from "../simulated.js";
-import { add, smallLog } from "./commit-log-bench.js";
+import { add, smallLog } from "./commit-log-fixture.js";
 
 test.each([0, 1])("log %i counts on peers that came after it was opened", async (log) => {
   const [disk, options] = [quickDisk(), { ...smallLog, isRepairable: false }];

@@ -9,7 +9,7 @@ import { DamageError } from "../../../../src/storage/damage.js";
 import { replaceFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { gatedDisk } from "../gated-disk.js";
 import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
-import { checkpointOf, closeAll, open } from "./commit-logs-bench.js";
+import { checkpointOf, closeAll, open } from "./commit-logs-fixture.js";
 import {
   afterPowerCut,
   bytesAt,

@@ -4,6 +4,7 @@ import { crc32 } from "node:zlib";
 import { present } from "../../../../src/common/assert.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
+import { CompactedFrames, removedBy } from "../../../../src/storage/commit-log/compacted-frames.js";
 import {
   compressAtOnce,
   writeCompressed,
@@ -12,11 +13,10 @@ import { segmentWith } from "../../../../src/storage/commit-log/obsolete-files.j
 import type { SegmentId, SegmentRef } from "../../../../src/storage/commit-log/segment-ref.js";
 import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrites.js";
 import { logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { CompactedFrames, removedBy } from "../../../../src/storage/commit-log/survivors.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { quickDisk } from "../simulated.js";
-import { checkpointOf, open } from "./commit-logs-bench.js";
-import type { Node } from "./commit-logs-bench.js";
+import { checkpointOf, open } from "./commit-logs-fixture.js";
+import type { Node } from "./commit-logs-fixture.js";
 
 /** The size of each record's frame. */
 export const stride = 472;

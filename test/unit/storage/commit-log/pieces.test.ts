@@ -5,6 +5,7 @@ import { afterEach, expect, test, vi } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { decodeFrom, encodeRecords } from "../../../../src/common/record.js";
+import { CompactedFrames, removedBy } from "../../../../src/storage/commit-log/compacted-frames.js";
 import {
   compressAtOnce,
   writeCompressed,
@@ -13,13 +14,12 @@ import { PieceTable, pieceIn } from "../../../../src/storage/commit-log/pieces/p
 import { writePieces } from "../../../../src/storage/commit-log/segment-check.js";
 import { rebuildSegment } from "../../../../src/storage/commit-log/segment-rebuild.js";
 import { incomingName, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { CompactedFrames, removedBy } from "../../../../src/storage/commit-log/survivors.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.js";
 import { checksumOfRecords } from "../../../../src/storage/record-cuts.js";
 import { quickDisk } from "../simulated.js";
-import { checkpointOf, closeAll, crashed, open } from "./commit-logs-bench.js";
-import type { Node } from "./commit-logs-bench.js";
+import { checkpointOf, closeAll, crashed, open } from "./commit-logs-fixture.js";
+import type { Node } from "./commit-logs-fixture.js";
 
 const store = segmentPath({ log: 1, baseOffset: 0 });
 const table = store.replace(".log", ".pieces");

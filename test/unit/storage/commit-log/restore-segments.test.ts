@@ -7,7 +7,7 @@ import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { countingOpenFiles, quickDisk } from "../simulated.js";
-import { add, openCommitLog } from "./commit-log-bench.js";
+import { add, openCommitLog } from "./commit-log-fixture.js";
 
 /** A log of at least four segments at its checkpoint, and more records after the checkpoint. */
 async function written(): Promise<{ disk: SimulatedDisk; refs: readonly SegmentRef[] }> {

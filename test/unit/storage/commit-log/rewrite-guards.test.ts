@@ -6,13 +6,13 @@ import { afterEach, describe, expect, test } from "vitest";
 import { holeOf } from "../../../../src/common/holes.js";
 import { encodeRecords, isHole } from "../../../../src/common/record.js";
 import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
+import { batchesIn } from "../../../../src/storage/commit-log/compacted-frames.js";
 import { compressAtOnce } from "../../../../src/storage/commit-log/compressed-file.js";
 import { intactFrames } from "../../../../src/storage/commit-log/salvage.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { batchesIn } from "../../../../src/storage/commit-log/survivors.js";
 import { gatedDisk } from "../gated-disk.js";
 import { outcomeOf, quickDisk, settled } from "../simulated.js";
-import { add, checkpointOf, closeAll, long, open } from "./commit-logs-bench.js";
+import { add, checkpointOf, closeAll, long, open } from "./commit-logs-fixture.js";
 import {
   afterPowerCut,
   bytesAt,

@@ -7,17 +7,17 @@ import { holeOf } from "../../../../src/common/holes.js";
 import { randomInteger } from "../../../../src/common/random.js";
 import { decodeBatch, encodeRecords, slicesOf } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
-import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrites.js";
-import { logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import {
   batchesIn,
   CompactedFrames,
   removedBy,
-} from "../../../../src/storage/commit-log/survivors.js";
+} from "../../../../src/storage/commit-log/compacted-frames.js";
+import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrites.js";
+import { logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { isBodyValid, readHeader } from "../../../../src/storage/frame.js";
 import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
-import { add, checkpointOf, closeAll, crashed, long, open } from "./commit-logs-bench.js";
-import type { Node } from "./commit-logs-bench.js";
+import { add, checkpointOf, closeAll, crashed, long, open } from "./commit-logs-fixture.js";
+import type { Node } from "./commit-logs-fixture.js";
 
 afterEach(closeAll);
 

@@ -41,7 +41,7 @@ import type { NewHeader } from "../../../../src/storage/frame.js";
 import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.js";
 import { Report } from "../../../../src/storage/inspect/inspect-report.js";
 import { quickDisk } from "../simulated.js";
-import { closeAll, open } from "./commit-logs-bench.js";
+import { closeAll, open } from "./commit-logs-fixture.js";
 
 afterEach(closeAll);
 

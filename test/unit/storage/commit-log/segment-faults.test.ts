@@ -16,7 +16,7 @@ import type { FrameHeader } from "../../../../src/storage/frame.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { gatedDisk } from "../gated-disk.js";
 import { outcomeOf, quickDisk, settled } from "../simulated.js";
-import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
+import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-fixture.js";
 
 /** Size of a frame with one record. A segment has 64 of them. */
 const frameBytes = 256;

@@ -16,7 +16,7 @@ import {
   settled,
   slowDisk,
 } from "../simulated.js";
-import { add, openCommitLog, readAll, smallLog, uncached, valueOf } from "./commit-log-bench.js";
+import { add, openCommitLog, readAll, smallLog, uncached, valueOf } from "./commit-log-fixture.js";
 
 test("readers of old segments don't disturb a segment that is being completed", async () => {
   const disk = quickDisk();

@@ -24,8 +24,8 @@ import {
 } from "../../../../src/storage/frame.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
-import { add, openCommitLog, readAll, uncached } from "./commit-log-bench.js";
-import type { OpenCommitLog } from "./commit-log-bench.js";
+import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.js";
+import type { OpenCommitLog } from "./commit-log-fixture.js";
 
 const never = new AbortController().signal;
 const atOnce = async (): Promise<void> => undefined;

@@ -4,7 +4,7 @@ import { afterEach, expect, test } from "vitest";
 import { addTail } from "../../../../src/storage/commit-log/segment-tail.js";
 import { segmentPath, tempNameOf } from "../../../../src/storage/commit-log/segment.js";
 import { replaceFile } from "../../../../src/storage/disk/disk.js";
-import { add, checkpointOf, closeAll, open, restarted, textsOf } from "./commit-logs-bench.js";
+import { add, checkpointOf, closeAll, open, restarted, textsOf } from "./commit-logs-fixture.js";
 import { afterPowerCut, bytesAt, grow, pack, paired, refAt, stride } from "./paired-log.js";
 
 afterEach(closeAll);

@@ -40,7 +40,7 @@ import {
   entry,
   openLog,
   smallFiles,
-} from "./raft-log-bench.js";
+} from "./raft-log-fixture.js";
 
 const { fileBytes } = smallFiles;
 

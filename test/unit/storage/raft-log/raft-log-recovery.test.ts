@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 
 import { randomInteger } from "../../../../src/common/random.js";
 import { encodeRecords } from "../../../../src/common/record.js";
-import { encodeAppends } from "../../../../src/machine/command.js";
+import { encodeAppends } from "../../../../src/state-machine/command.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import {
@@ -25,7 +25,7 @@ import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-l
 import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { stride } from "../../../support/sample.js";
 import { quickDisk, randomFrom, settled, unevenDisk } from "../simulated.js";
-import { JournalModel, append, contents, entries, entry, openLog } from "./raft-log-bench.js";
+import { JournalModel, append, contents, entries, entry, openLog } from "./raft-log-fixture.js";
 
 const powerCuts = ["lose-unsynced", "keep-some", "tear"] as const;
 

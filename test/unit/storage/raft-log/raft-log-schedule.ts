@@ -22,8 +22,8 @@ import {
   contents,
   entry,
   openLog,
-} from "./raft-log-bench.js";
-import type { OpenLog } from "./raft-log-bench.js";
+} from "./raft-log-fixture.js";
+import type { OpenLog } from "./raft-log-fixture.js";
 
 /** A violation that a run found. The message starts with the rule's name. */
 export class ScheduleError extends Error {}

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { quickDisk, settled } from "../simulated.js";
-import { append, contents, entry, openLog } from "./raft-log-bench.js";
+import { append, contents, entry, openLog } from "./raft-log-fixture.js";
 
 const hardState = { term: 1, vote: "a" };
 

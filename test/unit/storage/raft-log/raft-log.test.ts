@@ -27,8 +27,8 @@ import {
   entry,
   openLog,
   smallFiles,
-} from "./raft-log-bench.js";
-import type { OpenLog } from "./raft-log-bench.js";
+} from "./raft-log-fixture.js";
+import type { OpenLog } from "./raft-log-fixture.js";
 
 async function withDirectory(run: (disk: Disk) => Promise<void>): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), "proglog-raft-log-"));

@@ -10,9 +10,9 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { allowFramed, Framed } from "../../../../src/rpc/server/grpc-internals.js";
-import { channelOptions, messageLimits } from "../../../../src/wire/held-channel.js";
 import { transportOf } from "../../../../src/wire/link/client-internals.js";
 import { callDirectly, innermost, serveDirectly } from "../../../../src/wire/link/direct.js";
+import { channelOptions, messageLimits } from "../../../../src/wire/managed-channel.js";
 
 const path = "/test/Stream";
 const same = (wire: Buffer): Buffer => wire;

@@ -10,7 +10,7 @@ import { removeCountMax } from "../../../../../src/storage/bucket/bucket.js";
 import { DamageError } from "../../../../../src/storage/damage.js";
 import { SimulatedStore } from "../../../../../src/testing/simulated/bucket.js";
 import { quickDisk } from "../../../storage/simulated.js";
-import { clusterId, firstState, indexesOf, startBackup } from "./backup-bench.js";
+import { clusterId, firstState, indexesOf, startBackup } from "./backup-fixture.js";
 
 test.each([
   [0, 1, false],

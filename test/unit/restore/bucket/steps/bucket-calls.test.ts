@@ -1,14 +1,14 @@
 /** When a command takes failed reads for damage, and how much work it starts at once. */
 import { expect, test, vi } from "vitest";
 
-import { prefetch } from "../../../../../src/restore/bucket/work-ahead.js";
+import { prefetch } from "../../../../../src/restore/bucket/prefetch.js";
 import {
   BucketError,
   BusyStore,
   StaleCredentials,
 } from "../../../../../src/storage/bucket/bucket.js";
 import { settled } from "../../../storage/simulated.js";
-import { indexesOf, startBackup } from "./backup-bench.js";
+import { indexesOf, startBackup } from "./backup-fixture.js";
 
 const down = new BucketError("unavailable", "down");
 const busy = new BusyStore("busy");

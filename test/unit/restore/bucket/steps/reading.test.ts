@@ -8,8 +8,8 @@ import type { BucketCalls } from "../../../../../src/restore/bucket/bucket-calls
 import { checkedBytesMax, objectOf } from "../../../../../src/restore/bucket/bucket-calls.js";
 import { checkBucket } from "../../../../../src/restore/bucket/check-bucket.js";
 import { describeCluster } from "../../../../../src/restore/bucket/describe-cluster.js";
-import { isForeignBase, isInFork } from "../../../../../src/restore/bucket/histories.js";
-import { entriesIn, journalFromEntry } from "../../../../../src/restore/bucket/journal-reading.js";
+import { isForeignBase, isInFork } from "../../../../../src/restore/bucket/forks.js";
+import { entriesIn, journalFromEntry } from "../../../../../src/restore/bucket/journal-reader.js";
 import { Lineage } from "../../../../../src/restore/bucket/lineage.js";
 import { journalName } from "../../../../../src/storage/bucket/objects.js";
 import { withParent } from "../../../../../src/storage/bucket/writers.js";
@@ -24,7 +24,7 @@ import {
   minuteMs,
   recordAt,
   startBackup,
-} from "./backup-bench.js";
+} from "./backup-fixture.js";
 
 test("a journal gives each entry of its intact objects once, and holes for the others", async () => {
   for (let seed = 0; seed < 150; seed += 1) {

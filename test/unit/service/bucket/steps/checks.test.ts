@@ -2,11 +2,11 @@
 import { describe, expect, test, vi } from "vitest";
 
 import { FailedReads } from "../../../../../src/service/bucket/failed-reads.js";
-import { ObjectRepair } from "../../../../../src/service/bucket/healing.js";
+import { ForeignObjects } from "../../../../../src/service/bucket/foreign-objects.js";
+import { ObjectRepair } from "../../../../../src/service/bucket/object-repair.js";
 import { ReadBack } from "../../../../../src/service/bucket/read-back.js";
-import { ForeignObjects } from "../../../../../src/service/bucket/strangers.js";
-import { scanBucket } from "../../../../../src/service/bucket/survey.js";
-import { readRange, verify } from "../../../../../src/service/bucket/verifying.js";
+import { scanBucket } from "../../../../../src/service/bucket/scan.js";
+import { readRange, verify } from "../../../../../src/service/bucket/verify-object.js";
 import { baseName } from "../../../../../src/storage/bucket/objects.js";
 import type { BucketNotes } from "../../../../../src/storage/checkpoint/checkpoint.js";
 import {
@@ -19,8 +19,8 @@ import {
   oldBase,
   startTerm,
   writerIds,
-} from "./term-bench.js";
-import type { Given } from "./term-bench.js";
+} from "./term-fixture.js";
+import type { Given } from "./term-fixture.js";
 
 const name = nameAt(0);
 const retired = [{ name, index: 70, atMs: 0 }];

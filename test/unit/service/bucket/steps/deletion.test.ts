@@ -1,13 +1,16 @@
 /** What a sweep and an expiry give up, at the exact entries and times at which that changes. */
 import { describe, expect, test, vi } from "vitest";
 
+import { BackupRetention } from "../../../../../src/service/bucket/backup-retention.js";
 import { oldestNeeded } from "../../../../../src/service/bucket/bases.js";
 import { Deletion } from "../../../../../src/service/bucket/deletion.js";
-import { BackupRetention } from "../../../../../src/service/bucket/keeping.js";
 import { mayBeInBackup } from "../../../../../src/service/bucket/last-copies.js";
-import { orphanStatusOf, withDuplicates } from "../../../../../src/service/bucket/leftovers.js";
-import { scanBucket } from "../../../../../src/service/bucket/survey.js";
-import type { BucketScan } from "../../../../../src/service/bucket/survey.js";
+import {
+  orphanStatusOf,
+  withDuplicates,
+} from "../../../../../src/service/bucket/orphaned-objects.js";
+import { scanBucket } from "../../../../../src/service/bucket/scan.js";
+import type { BucketScan } from "../../../../../src/service/bucket/scan.js";
 import { BucketError, KeptObjects } from "../../../../../src/storage/bucket/bucket.js";
 import { baseName, markerName } from "../../../../../src/storage/bucket/objects.js";
 import { Inventory } from "../../../../../src/storage/bucket/restore-plan.js";
@@ -25,8 +28,8 @@ import {
   oldBase,
   startTerm,
   writerIds,
-} from "./term-bench.js";
-import type { Given } from "./term-bench.js";
+} from "./term-fixture.js";
+import type { Given } from "./term-fixture.js";
 
 const dueMs = nowMs - limits.retiredMs;
 const row = { name: nameAt(0), index: 20, atMs: dueMs };

@@ -17,8 +17,8 @@ import {
   plainBytes,
   startTerm,
   writerIds,
-} from "./term-bench.js";
-import type { Given } from "./term-bench.js";
+} from "./term-fixture.js";
+import type { Given } from "./term-fixture.js";
 
 const address = "s3://simulated/proglog";
 const keepMs = 1e9;

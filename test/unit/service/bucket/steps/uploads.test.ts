@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from "vitest";
 
 import { lacksBase, takeBase } from "../../../../../src/service/bucket/bases.js";
 import { EvictedFiles } from "../../../../../src/service/bucket/evicted-files.js";
-import { InheritedObjects } from "../../../../../src/service/bucket/inheritance.js";
+import { InheritedObjects } from "../../../../../src/service/bucket/inherited-objects.js";
 import { Markers } from "../../../../../src/service/bucket/markers.js";
 import { change } from "../../../../../src/service/bucket/term.js";
 import { baseName, journalRangeOf } from "../../../../../src/storage/bucket/objects.js";
@@ -22,7 +22,7 @@ import {
   plainBytes,
   startTerm,
   writerIds,
-} from "./term-bench.js";
+} from "./term-fixture.js";
 
 describe("the journal", () => {
   test.each([

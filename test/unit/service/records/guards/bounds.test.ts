@@ -9,7 +9,7 @@ import { SeriesAppends } from "../../../../../src/service/records/series-appends
 import { DamageError } from "../../../../../src/storage/damage.js";
 import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";
 import { refusedWith } from "../../../../support/refused.js";
-import { ManualClock, turns } from "../../../client/hand-clock.js";
+import { ManualClock, turns } from "../../../client/manual-clock.js";
 import { place, recordsOf, scriptedLeader } from "./scripted-leader.js";
 
 test.each([

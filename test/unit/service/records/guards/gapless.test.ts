@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../../../src/common/errors.js";
-import { epochSequences, wrapSequence } from "../../../../../src/machine/kafka-sequences.js";
 import { GaplessAppends } from "../../../../../src/service/records/gapless-appends.js";
 import { gaplessFault } from "../../../../../src/service/records/producer.js";
+import { epochSequences, wrapSequence } from "../../../../../src/state-machine/kafka-sequences.js";
 import { refusedWith } from "../../../../support/refused.js";
 import { lost, place, recordsOf, scriptedLeader } from "./scripted-leader.js";
 

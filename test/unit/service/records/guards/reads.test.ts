@@ -13,7 +13,7 @@ import { searchPage, streamTo } from "../../../../../src/service/records/search.
 import { batchesOf, Tails } from "../../../../../src/service/records/tails.js";
 import { offsetTrimmed } from "../../../../../src/storage/commit-log/trimmed.js";
 import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";
-import { turns } from "../../../client/hand-clock.js";
+import { turns } from "../../../client/manual-clock.js";
 import { full, place, recordsOf, scriptedLeader } from "./scripted-leader.js";
 import type { Scene } from "./scripted-leader.js";
 

@@ -8,17 +8,17 @@ import { ProglogError } from "../../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../../src/common/record.js";
 import { WorkBudget } from "../../../../../src/common/work-budget.js";
-import type { Append } from "../../../../../src/machine/command.js";
-import type {
-  ProducerState,
-  SequenceFault,
-  SequenceOutcome,
-} from "../../../../../src/machine/producers.js";
 import type { AppendDone, Appended } from "../../../../../src/replica/proposals.js";
 import { KeyGuard } from "../../../../../src/service/records/key-guard.js";
 import type { ReplicatedLogParts } from "../../../../../src/service/records/log-handle.js";
 import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
-import { ManualClock, turns } from "../../../client/hand-clock.js";
+import type { Append } from "../../../../../src/state-machine/command.js";
+import type {
+  ProducerState,
+  SequenceFault,
+  SequenceOutcome,
+} from "../../../../../src/state-machine/producers.js";
+import { ManualClock, turns } from "../../../client/manual-clock.js";
 import { memberOf } from "../../cluster-world.js";
 
 export const place = { offset: 3, count: 1, timestampMs: 1 };

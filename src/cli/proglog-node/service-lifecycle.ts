@@ -1,0 +1,163 @@
+/**
+ * Runs a node or a gateway until it's stopped or fails.
+ *
+ * Invariants: only log events go to standard output. Whatever the reason for the stop, the process
+ * ends within the shutdown timeout, plus a moment to write its last output. It exits with 0 only if
+ * it was asked to stop.
+ */
+import { sleep } from "../../common/clock.js";
+import type { LogLevel, Logger, ProcessLogger } from "../../observability/logger.js";
+import { createLogger, readableFormat } from "../../observability/process-logger.js";
+import { exitCodes } from "../process-context.js";
+import type { ProcessContext } from "../process-context.js";
+import { messageOf } from "../usage.js";
+import { adaptGcToHeap, collectBuffers, configureGc, keepNextTickOptimized } from "./gc-tuning.js";
+import { escapeKeepingColor } from "../terminal-text.js";
+import { LogOutput } from "./log-output.js";
+import type { StopRequest } from "./stop-request.js";
+
+/** How long an exiting process waits for its last log lines to be written. */
+const lastLinesMs = 1000;
+
+/** A node or a gateway that can be started. */
+export interface Service {
+  readonly what: "node" | "gateway";
+  readonly name: string;
+  readonly logLevel: LogLevel;
+  readonly memoryBytes: number;
+  readonly shutdownTimeoutMs: number;
+  /** Options that were ignored, in sentences for the operator. */
+  readonly warnings: readonly string[];
+  /** The signal aborts if the service is told to stop before it has started. */
+  readonly start: (logger: Logger, signal: AbortSignal) => Promise<Started>;
+}
+
+/** A node or a gateway that has started. */
+export interface Started {
+  /** The fields of the log event that reports the start. */
+  readonly fields: object;
+  readonly close: () => Promise<void>;
+  /** After `close`: what the service has left undone, if anything. */
+  readonly closeFault?: () => string | undefined;
+  /** Resolves with the reason if the service has to stop by itself. */
+  readonly failed?: Promise<Error>;
+}
+
+/** Runs a service, and resolves with the exit code after everything has been closed. */
+export async function runService(service: Service, surroundings: ProcessContext): Promise<number> {
+  const { what, name } = service;
+  const hasColors = (surroundings.env["NO_COLOR"] ?? "") === "";
+  const format = surroundings.isTerminal ? await readableFormat(hasColors) : undefined;
+  const output = new LogOutput(surroundings.logTarget, surroundings.clock);
+  const logger = createLogger({
+    level: service.logLevel,
+    clock: surroundings.clock,
+    format: format && ((line) => escapeKeepingColor(format(line))),
+    fields: { [what]: name },
+    destination: output,
+  });
+  output.onRoom = (lines) => {
+    logger.warn({ lines }, "log-lines-dropped");
+  };
+  for (const warning of service.warnings) logger.warn({ warning }, "option-ignored");
+  surroundings.onUncaught((error) => {
+    logger.fatal({ error }, `${what}-crashed`);
+    output.flush();
+    surroundings.complain(`The ${what} crashed: ${messageOf(error)}`);
+    surroundings.exit(exitCodes.couldNotRun);
+  });
+  configureGc();
+  keepNextTickOptimized();
+  if (service.memoryBytes > 0) {
+    adaptGcToHeap(service.memoryBytes, surroundings.clock);
+    collectBuffers(service.memoryBytes, surroundings.clock);
+  }
+  const stop = surroundings.listenForStop();
+  const ending = new Lifecycle(service, logger, surroundings, stop);
+  const code = await ending.run();
+  await Promise.race([output.idle(), sleep(surroundings.clock, lastLinesMs)]);
+  return code;
+}
+
+/** Runs a service until it has stopped, the user forces the end, or the shutdown takes too long. */
+class Lifecycle {
+  readonly #service: Service;
+  readonly #logger: ProcessLogger;
+  readonly #surroundings: ProcessContext;
+  readonly #stop: StopRequest;
+  /** Resolves when the service has to end. The shutdown timeout starts then. */
+  readonly #due: Promise<void>;
+  #setDue: () => void = () => undefined;
+
+  constructor(
+    service: Service,
+    logger: ProcessLogger,
+    surroundings: ProcessContext,
+    stop: StopRequest,
+  ) {
+    this.#service = service;
+    this.#logger = logger;
+    this.#surroundings = surroundings;
+    this.#stop = stop;
+    this.#due = new Promise((resolve) => {
+      this.#setDue = resolve;
+    });
+    void stop.asked.then(this.#setDue);
+  }
+
+  async run(): Promise<number> {
+    return Promise.race([this.#live(), this.#force(), this.#overrun()]);
+  }
+
+  async #live(): Promise<number> {
+    const { what } = this.#service;
+    const { complain } = this.#surroundings;
+    const stopping = new AbortController();
+    void this.#stop.asked.then(() => {
+      stopping.abort();
+    });
+    let started;
+    try {
+      started = await this.#service.start(this.#logger, stopping.signal);
+    } catch (error) {
+      if (stopping.signal.aborted) return exitCodes.asAsked;
+      complain(messageOf(error));
+      return exitCodes.couldNotRun;
+    }
+    this.#logger.info(started.fields, `${what}-started`);
+    const ends: Promise<string | Error>[] = [this.#stop.asked];
+    if (started.failed !== undefined) ends.push(started.failed);
+    const end = await Promise.race(ends);
+    this.#setDue();
+    if (typeof end === "string") this.#logger.info({ reason: end }, `${what}-stopping`);
+    else {
+      this.#logger.fatal({ error: end }, `${what}-failed`);
+      complain(`The ${what} had to stop: ${messageOf(end)}`);
+    }
+    await started.close();
+    this.#logger.info({}, `${what}-stopped`);
+    const fault = started.closeFault?.();
+    if (fault !== undefined) complain(fault);
+    return typeof end === "string" && fault === undefined
+      ? exitCodes.asAsked
+      : exitCodes.couldNotRun;
+  }
+
+  async #force(): Promise<number> {
+    await this.#stop.forced;
+    this.#logger.warn({}, "stop-forced");
+    return exitCodes.couldNotRun;
+  }
+
+  async #overrun(): Promise<number> {
+    await this.#due;
+    const { what, shutdownTimeoutMs } = this.#service;
+    await sleep(this.#surroundings.clock, shutdownTimeoutMs);
+    this.#logger.error({ shutdownTimeoutMs }, "stop-timed-out");
+    this.#surroundings.complain(
+      `The ${what} didn't stop within ${String(shutdownTimeoutMs)} ms (--shutdown-timeout-ms). ` +
+        "No acknowledged record is lost.",
+    );
+    return exitCodes.couldNotRun;
+  }
+}

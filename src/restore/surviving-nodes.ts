@@ -1,0 +1,225 @@
+/**
+ * Reports what the survivors of a lost cluster have on their disks, and which survivor to recover.
+ *
+ * It changes nothing. Survivors are ordered as in Raft's elections (§5.4.1): by the term of the
+ * last entry, then by the length of the log. The first survivor in this order has every committed
+ * entry that any of the others has. Voters that weren't surveyed may have had more.
+ */
+import type { Clock } from "../common/clock.js";
+import { parseJson } from "../common/text/parse-json.js";
+import type { Configuration, Member } from "../raft/index.js";
+import { parseConfiguration } from "../replica/entry-frame.js";
+import { loadOutvoted } from "../service/consistency-check/outvoted-file.js";
+import type { OwnDirectory } from "../service/consistency-check/outvoted-file.js";
+import { emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";
+import { DamageError } from "../storage/damage.js";
+import type { Disk } from "../storage/disk/disk.js";
+import { EntryError } from "../storage/entry-error.js";
+import type { BadEntry } from "../storage/entry-error.js";
+import type { Fault, Inspection } from "../storage/inspect/inspect-report.js";
+import { allDropped, noneDropped, noteDropped } from "./dropped-entries.js";
+import type { DroppedEntries } from "./dropped-entries.js";
+import { dryRunEntries } from "./dry-run.js";
+import { LogExtents } from "./log-extents.js";
+import type { LogExtent, NamedLogExtent } from "./log-extents.js";
+import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./stored-entries.js";
+
+/**
+ * The content of one data directory, as in the JSON of `recover --dry-run`. Its own offsets are
+ * those of the default log.
+ */
+export interface NodeReport extends LogExtent {
+  /** The path of the directory. */
+  readonly directory: string;
+  readonly nodeId: string;
+  /** The node's name in the configuration, or null if the configuration doesn't list the node. */
+  readonly name: string | null;
+  readonly clusterId: string | null;
+  readonly role: "voter" | "learner" | "none";
+  /** The highest term that the node has seen. */
+  readonly term: number;
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+  /** The highest index that was certainly committed. Later entries may have been, too. */
+  readonly commitIndex: number;
+  /** The named logs. Missing in a report of a release before 0.3.0. */
+  readonly logs?: readonly NamedLogExtent[];
+  readonly voters: readonly Member[];
+  readonly learners: readonly Member[];
+  readonly damage: readonly Fault[];
+  /** Only if the node has stopped serving, because most members had another state. */
+  readonly isOutvoted?: true | undefined;
+  /** Only if the cluster keeps a backup: its bucket, which may have later entries. */
+  readonly backupAddress?: string | undefined;
+  /** An entry that the recovery would fail to apply. The offsets are those before it. */
+  readonly badEntry?: BadEntry | undefined;
+  /** Only with `--before-entry`, if the node has that entry. The offsets are those before it. */
+  readonly dropped?: DroppedEntries | undefined;
+  /** Only if there are any: the intact entries after damage in the Raft log. */
+  readonly stranded?: DroppedEntries | undefined;
+}
+
+export interface NodeReportParts {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  /** As for a recovery. */
+  readonly beforeEntry?: number | undefined;
+}
+
+/**
+ * Surveys a directory, given the result of its inspection.
+ *
+ * @returns undefined if the directory has no identity, or if its identity can't be read.
+ */
+export async function nodeReportOf(
+  directory: string,
+  { disk, clock, beforeEntry = Infinity }: NodeReportParts,
+  { held, faults }: Inspection,
+): Promise<NodeReport | undefined> {
+  const { identity } = held;
+  if (identity === undefined) return undefined;
+  const checkpoint = held.checkpoint ?? emptyCheckpoint;
+  // A recovery that accepts damage keeps the entries before it.
+  const raft = held.raft ?? (await salvageAfter(disk, checkpoint)).found;
+  const { appliedIndex: commitIndex, appliedTerm } = checkpoint;
+  let end = { index: commitIndex, term: appliedTerm };
+  const logs = new LogExtents(checkpoint);
+  const damage = [...faults];
+  let configuration = parseConfiguration(checkpoint.configuration);
+  const kept = entriesAfter(disk, raft, checkpoint, beforeEntry);
+  const trial = await dryRunEntries({ disk, clock }, checkpoint, kept);
+  if (trial.kind === "applied") logs.trimAs(trial.state);
+  let badEntry = trial.kind === "bad-entry" ? trial.entry : undefined;
+  let dropped: DroppedEntries | undefined;
+  try {
+    end = logEnd(raft, checkpoint);
+    for await (const entry of entriesAfter(disk, raft, checkpoint)) {
+      if (entry.index === beforeEntry) dropped = noneDropped(beforeEntry);
+      if (dropped !== undefined) noteDropped(dropped, entry);
+      else if (entry.index < (badEntry?.index ?? beforeEntry)) logs.note(entry);
+      configuration = entry.configuration ?? configuration;
+    }
+  } catch (error) {
+    if (error instanceof EntryError) badEntry = error.entry;
+    else if (error instanceof DamageError) {
+      const { file, position, what } = error;
+      const isKnown = damage.some((fault) => fault.file === file && fault.position === position);
+      if (!isKnown) damage.push({ file, position, what });
+    } else throw error;
+  }
+  const { voters = [], learners = [] } = configuration ?? {};
+  const { bucket } = trial.kind === "applied" ? trial.state : checkpoint;
+  return {
+    directory,
+    nodeId: identity.nodeId,
+    clusterId: identity.clusterId,
+    ...placeIn({ voters, learners }, identity.nodeId),
+    term: Math.max(raft.hardState.term, appliedTerm),
+    lastIndex: end.index,
+    lastTerm: end.term,
+    commitIndex,
+    ...logs.default,
+    logs: logs.named,
+    voters,
+    learners,
+    damage,
+    ...(await outvotedOf({ disk, identity })),
+    backupAddress: bucket?.journal && bucket.address,
+    badEntry,
+    dropped,
+    stranded: held.raft ? undefined : await allDropped(entriesBeyond(disk, end)),
+  };
+}
+
+async function outvotedOf(directory: OwnDirectory): Promise<Pick<NodeReport, "isOutvoted">> {
+  return (await loadOutvoted(directory)) === undefined ? {} : { isOutvoted: true };
+}
+
+function placeIn(
+  { voters, learners }: Configuration,
+  nodeId: string,
+): Pick<NodeReport, "name" | "role"> {
+  const voter = voters.find(({ id }) => id === nodeId);
+  if (voter !== undefined) return { name: voter.name, role: "voter" };
+  const learner = learners.find(({ id }) => id === nodeId);
+  return learner === undefined
+    ? { name: null, role: "none" }
+    : { name: learner.name, role: "learner" };
+}
+
+/** The comparison of several directories. */
+export interface Comparison {
+  /** The most complete Raft log first. Among equal ones, damaged and outvoted nodes come last. */
+  readonly order: readonly NodeReport[];
+  /** The directory to recover; undefined if none was surveyed. */
+  readonly best: NodeReport | undefined;
+  /** Voters that weren't surveyed. */
+  readonly missing: readonly Member[];
+  /** True if the best directory certainly has every acknowledged record. */
+  readonly isComplete: boolean;
+}
+
+/**
+ * Compares the survivors of one cluster.
+ *
+ * Every acknowledged record is on a quorum of the voters. The configuration in the best directory
+ * names the voters. If a change was under way, there may be one voter more or fewer (thesis §4.1).
+ * If fewer than half of the named voters are missing, every quorum includes a surveyed voter, so
+ * the best directory has the record.
+ */
+export function compare(surveys: readonly NodeReport[]): Comparison {
+  const order = [...surveys].sort(
+    (a, b) =>
+      b.lastTerm - a.lastTerm ||
+      b.lastIndex - a.lastIndex ||
+      a.damage.length - b.damage.length ||
+      Number(a.isOutvoted === true) - Number(b.isOutvoted === true) ||
+      b.commitIndex - a.commitIndex,
+  );
+  const [best] = order;
+  const ids = new Set(order.map(({ nodeId }) => nodeId));
+  const voters = best?.voters ?? [];
+  const missing = voters.filter(({ id }) => !ids.has(id));
+  const isWhole = order.every(({ damage }) => damage.length === 0);
+  const areFew = missing.length < Math.ceil(voters.length / 2);
+  return { order, best, missing, isComplete: areFew && isWhole };
+}
+
+/** True if the first log is more complete than the second, in the order of Raft's elections. */
+export function isFurther(one: NodeReport, than: NodeReport): boolean {
+  const { lastTerm, lastIndex } = than;
+  return one.lastTerm > lastTerm || (one.lastTerm === lastTerm && one.lastIndex > lastIndex);
+}
+
+/** Reads a report from another machine. @returns undefined if the text isn't a report. */
+export function parseNodeReports(text: string): NodeReport[] | undefined {
+  let value: unknown;
+  try {
+    value = parseJson(text);
+  } catch {
+    return undefined;
+  }
+  if (typeof value !== "object" || value === null || !("directories" in value)) return undefined;
+  const { directories } = value;
+  return Array.isArray(directories) && directories.every(isSurvey) ? directories : undefined;
+}
+
+const countFields = ["term", "lastIndex", "lastTerm", "commitIndex", "endOffset", "endOffsetMax"];
+const listFields = ["voters", "learners", "damage"];
+
+function isSurvey(value: unknown): value is NodeReport {
+  if (typeof value !== "object" || value === null) return false;
+  const survey = value as Record<string, unknown>;
+  const hasCounts = countFields.every((field) => Number.isSafeInteger(survey[field]));
+  const hasLists = listFields.every((field) => Array.isArray(survey[field]));
+  const { logs = [], nodeId } = survey;
+  const hasLogs = Array.isArray(logs) && logs.every(isNamedReach);
+  return hasCounts && hasLists && hasLogs && typeof nodeId === "string";
+}
+
+function isNamedReach(value: unknown): value is NamedLogExtent {
+  if (typeof value !== "object" || value === null) return false;
+  const { name, startOffset, endOffset, endOffsetMax } = value as Record<string, unknown>;
+  const offsets = [startOffset, endOffset, endOffsetMax];
+  return typeof name === "string" && offsets.every((offset) => Number.isSafeInteger(offset));
+}

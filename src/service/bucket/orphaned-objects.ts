@@ -1,0 +1,97 @@
+/**
+ * Decides when the object of a segment may go if this history has never named it (ADR-0060).
+ *
+ * If a directory is copied during an upload, the original names that object, and may keep its
+ * records nowhere else. The copy sees only an upload of an earlier term, as after any crash.
+ *
+ * Invariant: such an object stays while this history or its backup has that segment, and until the
+ * backup of the writer's term has expired. Only a try that its writer has replaced goes at once.
+ * Tested in `test/unit/service/bucket/orphaned-objects.test.ts`: "a copy keeps a segment that its
+ * original was uploading, until an erasure" and "the next leader deletes the tries that the last
+ * one has replaced".
+ */
+import { checksumBytes, segmentOfObject } from "../../storage/bucket/objects.js";
+import type { Inventory } from "../../storage/bucket/restore-plan.js";
+import { markOf } from "../../storage/bucket/writers.js";
+import { segmentPath } from "../../storage/commit-log/segment.js";
+import type { NamedObject } from "./bucket-client.js";
+import type { TermParts } from "./term.js";
+import { readRange } from "./verify-object.js";
+
+/** An object of an earlier term that no state of this history names. */
+export interface Orphan extends NamedObject {
+  /** True if its mark shows that this history wrote it. */
+  readonly isOwn: boolean;
+  /** The named and the retired objects of its segment that may have the same contents. */
+  readonly twins: readonly string[];
+}
+
+/**
+ * - `spare`: it has only what the cluster keeps anyway, so no erasure waits for it.
+ * - `early`: the backup still reaches back into its term.
+ * - `unknown`: nothing proves that this history wrote it.
+ */
+export type OrphanStatus = "spare" | "early" | "unknown" | "due";
+
+/** @param known The named and the retired objects. */
+export function withDuplicates(
+  found: readonly Pick<Orphan, "name" | "isOwn">[],
+  known: Iterable<string>,
+  inventory: Inventory,
+): Orphan[] {
+  const bySegment = new Map(found.map(({ name }) => [pathOf(name), [] as string[]]));
+  if (found.length > 0) for (const name of known) bySegment.get(pathOf(name))?.push(name);
+  return found.map(({ name, isOwn }) => {
+    const bytes = inventory.bytesOf(name) ?? 0;
+    const all = bySegment.get(pathOf(name)) ?? [];
+    const twins = all.filter((twin) => isOwn || inventory.bytesOf(twin) === bytes);
+    return { name, bytes, isOwn, twins };
+  });
+}
+
+function pathOf(name: string): string | undefined {
+  const id = segmentOfObject(name);
+  return id && segmentPath(id);
+}
+
+/**
+ * @param sweep No restore starts before `floor`. The retired objects in `due` are about to go.
+ * @throws BucketError
+ */
+export async function orphanStatusOf(
+  parts: TermParts,
+  leftover: Orphan,
+  sweep: { readonly floor: number; readonly due: ReadonlySet<string> },
+): Promise<OrphanStatus> {
+  const { name, isOwn, twins } = leftover;
+  if (twins.some((twin) => isRetryOf(name, twin))) return "due";
+  const id = segmentOfObject(name);
+  const isHeld = isOwn && id !== undefined && parts.replica.logs.holds(id);
+  if (isHeld || twins.some((twin) => !sweep.due.has(twin))) return "spare";
+  if (!isOwn) {
+    for (const twin of twins) if (await isSame(parts, leftover, twin)) return "due";
+    return "unknown";
+  }
+  const { writers = [] } = parts.notes.now;
+  const next = writers[writers.findIndex((one) => one.id === markOf(name)?.writer) + 1];
+  return sweep.floor > (next?.index ?? 0) ? "due" : "early";
+}
+
+/** A leader uploads a segment again only if the try before has failed, or after an entry `lost`. */
+function isRetryOf(name: string, twin: string): boolean {
+  const [failed, named] = [markOf(name), markOf(twin)];
+  return failed !== undefined && failed.writer === named?.writer && failed.index <= named.index;
+}
+
+/** The checksums differ, because they include the names. */
+async function isSame(parts: TermParts, object: NamedObject, twin: string): Promise<boolean> {
+  const { checkBytes } = parts.limits;
+  const end = object.bytes - checksumBytes;
+  for (let position = 0; position < end; position += checkBytes) {
+    const range = { position, bytes: Math.min(checkBytes, end - position) };
+    const one = await readRange(parts, object.name, range);
+    const other = await readRange(parts, twin, range);
+    if (typeof one === "string" || typeof other === "string" || !one.equals(other)) return false;
+  }
+  return true;
+}

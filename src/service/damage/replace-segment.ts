@@ -1,0 +1,113 @@
+/**
+ * Replaces a damaged segment with its remains, on all members.
+ *
+ * Invariant: the leader's file, or a new object, has all surviving frames before a rewrite is
+ * proposed. So a member whose own file has further damage can fetch the new segment.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { isHole, slicesOf } from "../../common/record.js";
+import type { Replica } from "../../replica/replica.js";
+import type { RewriteChange } from "../../state-machine/cleaning-table.js";
+import { CompactedFrames } from "../../storage/commit-log/compacted-frames.js";
+import { batchesAround, intactFrames } from "../../storage/commit-log/salvage.js";
+import { isEvicted, segmentId } from "../../storage/commit-log/segment.js";
+import { SparseIndex } from "../../storage/commit-log/sparse-index.js";
+import { writeAll } from "../../storage/disk/disk.js";
+import type { Offloading } from "../bucket/offloading.js";
+import type { SalvagedSegment } from "./salvage.js";
+
+export interface ReplaceSegmentParts {
+  readonly replica: Replica;
+  readonly withObject: Offloading["withObject"];
+  /** Aborts when the term ends. */
+  readonly signal: AbortSignal;
+}
+
+const sliceCount = 4096;
+
+/** The segment must be sealed. @returns False if it has changed meanwhile. */
+export async function replaceSegment(
+  parts: ReplaceSegmentParts,
+  remains: SalvagedSegment,
+): Promise<boolean> {
+  const { replica, withObject, signal } = parts;
+  const { ref, gaps, isBetter } = remains;
+  const propose = async (change: RewriteChange): Promise<boolean> => {
+    signal.throwIfAborted();
+    return replica.change("cleaning", change, Infinity);
+  };
+  if (isEvicted(ref)) {
+    const { change, frames } = await plan(replica, remains);
+    const { stored: _, ...fresh } = { ...ref, ...change.result };
+    return withObject(fresh, Buffer.concat(frames), async (stored) =>
+      propose({ ...change, stored }),
+    );
+  }
+  if ((replica.disk.freeBytes ?? Infinity) < 2 * ref.bytes) {
+    throw new ProglogError(
+      "disk-full",
+      "The leader doesn't have enough disk space for a new segment. Free some space.",
+    );
+  }
+  if (isBetter) await replaceFile(replica, remains);
+  return gaps.length === 0 || propose((await plan(replica, remains)).change);
+}
+
+async function replaceFile(
+  { logs, budget }: Replica,
+  { ref, plain }: SalvagedSegment,
+): Promise<void> {
+  const index = new SparseIndex();
+  index.add(0, 0);
+  for (const { header, position, bytes } of intactFrames(ref, plain)) {
+    if (position > 0) index.add(header.key - ref.baseOffset, position);
+    await budget.lane("background").take(0.25 + bytes.length / 8192);
+  }
+  await logs.at(ref.log).replaceSegment(ref, async (draft) => {
+    await writeAll(draft, 0, plain);
+    return index;
+  });
+}
+
+async function plan(
+  replica: Replica,
+  remains: SalvagedSegment,
+): Promise<{ change: RewriteChange; frames: Buffer[] }> {
+  const { ref, plain, gaps } = remains;
+  const { log, baseOffset } = ref;
+  const runs = gaps.flatMap(({ from, to }, at) => [
+    from - (gaps[at - 1]?.to ?? baseOffset),
+    to - from,
+  ]);
+  const lost = { firstMs: await firstMsOf(replica, remains) };
+  const generation = replica.status().lastIndex + 1;
+  const frames = new CompactedFrames(segmentId(log, baseOffset, generation), () => false);
+  for (const batch of batchesAround(ref, plain, { ...lost, runs })) {
+    for (const slice of slicesOf(batch, sliceCount)) {
+      frames.add(slice);
+      const work = (isHole(slice) ? 1 : 4 + slice.count) / 32 + slice.records.length / 8192;
+      await replica.budget.lane("background").take(work);
+    }
+  }
+  frames.finish();
+  const result = { generation, bytes: frames.bytes, checksum: frames.checksum };
+  const inputs = [[baseOffset, ref.generation ?? 0]] as const;
+  const change = { type: "rewrite", log, settings: {}, inputs, runs, result, lost } as const;
+  return { change, frames: frames.take() };
+}
+
+/** Timestamps never fall along a log, so a hole at the segment's start takes a neighbour's. */
+async function firstMsOf({ logs }: Replica, { ref, plain }: SalvagedSegment): Promise<number> {
+  const [first] = intactFrames(ref, plain);
+  const known = ref.stored?.firstMs ?? first?.header.timestampMs;
+  if (known !== undefined) return known;
+  for (const offset of [ref.baseOffset - 1, ref.endOffset]) {
+    // A neighbour may be trimmed or damaged too.
+    const [batch] = await logs
+      .at(ref.log)
+      .read(offset, 1)
+      .catch(() => []);
+    if (batch !== undefined) return batch.timestampMs;
+  }
+  return 0;
+}

@@ -1,0 +1,391 @@
+/**
+ * Finds the next job of one level of a queue (ADR-0037). Without priorities, it has all jobs.
+ *
+ * Jobs reach the lines (ready-jobs.ts) in four ways:
+ * - Open jobs are read in order, but only until one may start. Delayed ones are parked on the way.
+ * - A line that has run empty gets its next jobs from its gap.
+ * - Parked jobs are fetched when they are due (due-times.ts).
+ * - A retry is added as soon as its key is known, because it holds up that key.
+ *
+ * Each way may have to wait for a read. Then `first` finds nothing, and `onChange` follows.
+ *
+ * Invariant: a job starts only after every open or due job with a lower offset has been added to
+ * its line. So a key's jobs start in order, whoever has parked or counted them meanwhile.
+ * Tested in `test/unit/service/queues/busy-keys.test.ts`: "with any room, every job that may start
+ * is given out, and each key keeps its order".
+ */
+import { present } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
+import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.js";
+import { SortedPairs } from "../../state-machine/queues/sorted-pairs.js";
+import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import { DueTimes } from "./due-times.js";
+import type { Block } from "./job-index.js";
+import { endOf } from "./job-index.js";
+import type { KeyId } from "./job-keys.js";
+import { keyIdOf, noKey } from "./job-keys.js";
+import { priorityRanks } from "./job-priorities.js";
+import type { Parking, ParkingParts } from "./parking.js";
+import { changeJobsMax } from "./parking.js";
+import type { Gap, KeyedJob, ReadyJobsParts } from "./ready-jobs.js";
+import { ReadyJobs } from "./ready-jobs.js";
+import { ScanPosition } from "./scan-position.js";
+import type { TaskName, Tasks } from "./tasks.js";
+
+export interface PriorityClassParts extends ParkingParts, Pick<ReadyJobsParts, "room"> {
+  readonly clock: Clock;
+  readonly tasks: Tasks;
+  readonly parking: Parking;
+  /** False if a worker holds the job, or an entry is about to change it. */
+  readonly isFree: (offset: number) => boolean;
+  /** Every level has read its open jobs below this offset. */
+  readonly readTo: () => number;
+  /** Called when jobs may have become ready. */
+  readonly onChange: () => void;
+}
+
+/** Maximum number of pages whose due jobs are read together. */
+const duePagesMax = 64;
+/** The search for a job asks for this much work at a time, and takes this many steps for it. */
+const search = { work: 25, steps: 4000, firstSteps: 50 };
+
+export class PriorityClass {
+  /** Undefined if it has all jobs. */
+  readonly level: number | undefined;
+  readonly lines: ReadyJobs;
+  /** None of its jobs below this position is open. */
+  readonly floor: ScanPosition;
+  /** Its open jobs below this position have all been added to the lines. */
+  readonly next: ScanPosition;
+  /** True while the table is too large for this level to read on. */
+  isStalled = false;
+  /** If `first` has found nothing: the lowest offset at which it may still find a job. */
+  unknownFrom = 0;
+  readonly #parts: PriorityClassParts;
+  readonly #parking: Parking;
+  readonly #timetable: DueTimes;
+  readonly #tasks: Tasks;
+  readonly #names: Readonly<Record<"open" | "gap" | "due" | "retries" | "turn", TaskName>>;
+  readonly #isOrdered: boolean;
+  #isClosed = false;
+  /**
+   * Defined while workers may hold jobs that this leader doesn't know: where the log ended when the
+   * term began. Until then, only later jobs can start, and only if they have no order.
+   */
+  #freeFrom: number | undefined;
+  /** See `#entersTimed`. */
+  #enteredTo = 0;
+  /** The retries of earlier terms whose keys haven't been read: the hash of each, by offset. */
+  readonly #unkeyed = new SortedPairs();
+  #stepsLeft = search.firstSteps;
+
+  constructor(parts: PriorityClassParts, level: number | undefined, freeFrom: number | undefined) {
+    const { queue, replica, room, isFree } = parts;
+    const id = level ?? 0;
+    const floor = level === undefined ? 0 : queue.levelFloors?.[priorityRanks.indexOf(level)];
+    this.level = level;
+    this.floor = new ScanPosition(parts, level, floor);
+    this.next = new ScanPosition(parts, level, floor);
+    this.#parts = parts;
+    this.#parking = parts.parking;
+    this.#timetable = new DueTimes(queue, replica.nowMs(), (job) => this.has(job));
+    this.#tasks = parts.tasks;
+    this.#names = {
+      open: `open ${id}`,
+      gap: `gap ${id}`,
+      due: `due ${id}`,
+      retries: `retries ${id}`,
+      turn: `turn ${id}`,
+    };
+    this.#freeFrom = freeFrom;
+    this.#isOrdered = queue.settings.order === "key";
+    this.lines = new ReadyJobs({
+      room,
+      isOrdered: this.#isOrdered,
+      isWaiting: (offset) => queue.jobs.isOpen(offset) || isWaiting(queue.jobs.parked(offset)),
+      isEarly: (offset) => this.#timetable.isEarly(offset),
+      isFree: (job) => isFree(job.offset) && this.#mayRun(job),
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.lines.clear();
+  }
+
+  /** True while it waits for a read, or for its next try. */
+  get isReading(): boolean {
+    return Object.values(this.#names).some((name) => this.#tasks.has(name));
+  }
+
+  has({ level = 0 }: ParkedJob): boolean {
+    return level === (this.level ?? level);
+  }
+
+  /** Call this once every lease is known. */
+  freeAll(): void {
+    [this.#freeFrom, this.next.offset] = [undefined, this.floor.offset];
+    this.lines.offerAll();
+  }
+
+  #mayRun({ offset, key }: KeyedJob): boolean {
+    if (this.#freeFrom === undefined) return true;
+    return offset >= this.#freeFrom && (key === noKey || !this.#isOrdered);
+  }
+
+  /**
+   * Call this when the table has changed a job.
+   *
+   * @param job Undefined unless it's parked in this level.
+   * @param heldKey Its key, if a lease has it.
+   */
+  follow(offset: number, job: ParkedJob | undefined, heldKey?: KeyId): void {
+    this.#timetable.follow(offset, job);
+    if (job?.state !== "retry") {
+      this.lines.removeRetry(offset);
+      this.#keyed(offset);
+      return;
+    }
+    const key = job.hash === noKey ? noKey : (heldKey ?? this.lines.retries.get(offset));
+    if (key !== undefined) this.lines.addRetry({ offset, key });
+    else if (this.#unkeyed.get(offset) === undefined) {
+      this.#unkeyed.add(offset, job.hash);
+      this.lines.holdHash(job.hash, 1);
+    }
+  }
+
+  /** A retry no longer has to hold up all keys with its hash. */
+  #keyed(offset: number): void {
+    const hash = this.#unkeyed.take(offset);
+    if (hash !== undefined) this.lines.holdHash(hash, -1);
+  }
+
+  /** Call this when a trim has skipped jobs. */
+  trimmed(startOffset: number): void {
+    const unkeyed = this.#unkeyed.firsts({ below: startOffset });
+    for (const offset of this.lines.retries.offsetsBelow(startOffset).concat(unkeyed))
+      this.follow(offset, undefined);
+    this.#timetable.trimmed(startOffset);
+  }
+
+  /**
+   * Notes which jobs are due now, and drops old dead ones. Call this after `first` has had its
+   * chance. Otherwise, jobs that become due faster than they are read would keep all from starting.
+   *
+   * @returns The time until the next job is due or is dropped.
+   */
+  wake(dropOld?: (offsets: readonly number[]) => void): number {
+    const nowMs = this.#parts.replica.nowMs();
+    // The end of the task leads to another call.
+    if (this.#tasks.has(this.#names.due)) return Infinity;
+    if (
+      this.#timetable.wake(nowMs, (offset) => this.lines.offer(offset)) &&
+      !this.#timetable.isWaking
+    )
+      this.#parts.onChange();
+    const old = dropOld === undefined ? [] : this.#timetable.takeExpired(nowMs, changeJobsMax);
+    if (old.length > 0) dropOld?.(old);
+    return this.#timetable.nextMs - nowMs;
+  }
+
+  /** The job to start next. If it has to be read first, starts that and returns undefined. */
+  get first(): KeyedJob | undefined {
+    const { replica, queue } = this.#parts;
+    this.unknownFrom = 0;
+    if (this.#timetable.isWaking || this.#tasks.has(this.#names.due)) return undefined;
+    if (this.#unkeyed.lowest !== undefined)
+      this.#tasks.start(this.#names.retries, async () => this.#readRetries());
+    const { endOffset } = replica.logs.boundsOf(queue.log);
+    this.isStalled &&= this.#tasks.has(this.#names.open);
+    let hasWoken = false;
+    while (this.#hasTime()) {
+      if (this.#fillGap()) continue;
+      const job = this.lines.first;
+      const due = this.#freeFrom === undefined ? this.#timetable.firstDuePage * pageJobs : Infinity;
+      const next = this.next.skipClosed(this.#freeFrom);
+      const ready = job?.offset ?? Infinity;
+      if (due <= Math.min(ready, next)) {
+        if (this.#fetchDue()) return undefined;
+      } else if (ready < next || next >= endOffset) {
+        if (job === undefined) this.#searchedTo(Infinity);
+        return job;
+      } else if (!this.next.isAtJob) {
+        if (this.#seek()) continue;
+        if (Math.min(ready, due) === Infinity) this.#searchedTo(next);
+        return undefined;
+      } else if (!hasWoken && this.#timetable.isBehind(replica)) {
+        // The open job may be due too, and mustn't overtake a parked one that is due as early.
+        hasWoken = true;
+        this.wake();
+        if (this.#timetable.isWaking) return undefined;
+      } else if (!this.#readOpen(next, Math.min(ready, due) < Infinity)) return undefined;
+    }
+    return undefined;
+  }
+
+  #searchedTo(offset: number): void {
+    if (this.#unkeyed.lowest === undefined && this.lines.gap === undefined)
+      this.unknownFrom = offset;
+  }
+
+  /** Passes over open jobs of other levels. @returns False if it has to wait. */
+  #seek(): boolean {
+    const { index, queue } = this.#parts;
+    const { offset } = this.next;
+    const hasBlock = this.next.seek();
+    this.#stepsLeft -= (this.next.offset - offset) / 32;
+    if (!hasBlock) this.#tasks.start(this.#names.open, async () => index.load(queue.log, offset));
+    return hasBlock;
+  }
+
+  /** Takes a step of the search. @returns False if it must wait for a later turn. */
+  #hasTime(): boolean {
+    this.#stepsLeft -= 1;
+    if (this.#stepsLeft >= 0) return true;
+    if (this.#tasks.has(this.#names.turn)) return false;
+    const turn = this.#parts.replica.budget.lane("queues").take(search.work);
+    if (turn === undefined) this.#stepsLeft = search.steps;
+    else
+      this.#tasks.start(this.#names.turn, async () => {
+        await turn;
+        this.#stepsLeft = search.steps;
+      });
+    return turn === undefined;
+  }
+
+  /**
+   * Adds the next open job to its line, or passes over a whole block of keys that are held up.
+   *
+   * @param isNeeded True if a parked job with a higher offset is due. The queue must then read on
+   *   despite the limits, because only running parked jobs makes room.
+   * @returns False if it has to wait.
+   */
+  #readOpen(offset: number, isNeeded: boolean): boolean {
+    const { index, queue } = this.#parts;
+    if (this.#tasks.has(this.#names.open)) return false;
+    if (this.#freeFrom === undefined && this.#parking.hasStragglers(offset)) {
+      // A job that its level hasn't read may have a delay, or be no job at all.
+      const to = this.#parts.readTo();
+      if (to > queue.jobs.floor)
+        this.#tasks.start("stragglers", async () => this.#parking.parkStragglers(to));
+    }
+    const block = index.at(queue.log, offset);
+    const mustPark = this.#parking.mustPark(block?.timed?.get(offset));
+    this.isStalled =
+      !isNeeded && (this.#parking.isOverShare(offset) || (mustPark && this.#parking.room === 0));
+    if (this.isStalled) this.#tasks.pause(this.#names.open);
+    else if (block === undefined)
+      this.#tasks.start(this.#names.open, async () => index.load(queue.log, offset));
+    else if (mustPark || this.#entersTimed(block, offset)) {
+      const countMax = mustPark && isNeeded ? Infinity : this.#parking.room;
+      this.#tasks.start(this.#names.open, async () => this.#parking.parkTimed(block, countMax));
+    } else {
+      this.#addOpen(block, offset);
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * True once for records with delays among them. Parking these first lets one call take the rest.
+   */
+  #entersTimed(block: Block, offset: number): boolean {
+    if (block.timed === undefined || offset < this.#enteredTo) return false;
+    this.#enteredTo = endOf(block);
+    return true;
+  }
+
+  #addOpen(block: Block, offset: number): void {
+    const { from, keys, fewKeys, timed } = block;
+    const key = present(keys[offset - from], "a job is in its block");
+    const to = endOf(block);
+    if (timed === undefined && fewKeys && this.lines.passOver(fewKeys, { from: offset, to })) {
+      this.next.offset = to;
+      return;
+    }
+    this.next.offset = offset + 1;
+    if (this.#mayRun({ offset, key })) this.lines.add(offset, key);
+  }
+
+  /**
+   * Searches one block for the next jobs of a line that has run empty.
+   *
+   * @returns False if it can't.
+   */
+  #fillGap(): boolean {
+    const { replica, index, queue } = this.#parts;
+    const { gap } = this.lines;
+    if (gap === undefined) return false;
+    const { startOffset } = replica.logs.boundsOf(queue.log);
+    const block = index.at(queue.log, gap.from);
+    if (gap.from < startOffset) this.lines.fill(gap, [], startOffset);
+    else if (block !== undefined) this.lines.fill(gap, this.#jobsIn(block, gap), endOf(block));
+    else {
+      this.#tasks.start(this.#names.gap, async () => index.load(queue.log, gap.from));
+      return false;
+    }
+    this.#stepsLeft -= 20;
+    return true;
+  }
+
+  /** The jobs of a gap in a block that have been added to their line before, and still wait. */
+  #jobsIn(block: Block, { key, from, to }: Gap): number[] {
+    const { jobs } = this.#parts.queue;
+    const offsets: number[] = [];
+    let at = block.keys.indexOf(key, from - block.from);
+    for (; at >= 0 && block.from + at < to; at = block.keys.indexOf(key, at + 1)) {
+      const offset = block.from + at;
+      const job = jobs.parked(offset);
+      if (!(job === undefined ? this.next.fits(block, offset) : this.has(job))) continue;
+      if (job === undefined) {
+        if (offset < this.next.offset && jobs.isOpen(offset)) offsets.push(offset);
+      } else if (isWaiting(job) && this.#timetable.isDue(job)) offsets.push(offset);
+      // The job may have been due before the time was corrected.
+      else if (isWaiting(job)) this.#timetable.follow(offset, job);
+    }
+    this.#stepsLeft -= offsets.length / 4;
+    return offsets;
+  }
+
+  /** Starts to read the keys of the lowest due jobs. @returns False if their pages have none. */
+  #fetchDue(): boolean {
+    const timetable = this.#timetable;
+    const offsets: number[] = [];
+    for (let pages = 0; pages < duePagesMax && offsets.length < pageJobs; pages += 1) {
+      if (timetable.firstDuePage === Infinity) break;
+      offsets.push(...timetable.fetch());
+      this.#stepsLeft -= 100;
+    }
+    if (offsets.length === 0) return false;
+    this.#tasks.start(this.#names.due, async () => {
+      try {
+        await this.#readKeys(offsets, ({ offset, key }) => this.lines.add(offset, key));
+      } catch (error) {
+        for (const offset of offsets) timetable.recheck(pageOf(offset));
+        throw error;
+      }
+    });
+    return true;
+  }
+
+  async #readRetries(): Promise<void> {
+    const offsets = this.#unkeyed.firsts({ countMax: changeJobsMax });
+    await this.#readKeys(offsets, (job) => {
+      if (this.#unkeyed.get(job.offset) !== undefined) this.lines.addRetry(job);
+      this.#keyed(job.offset);
+    });
+  }
+
+  async #readKeys(offsets: readonly number[], use: (job: KeyedJob) => void): Promise<void> {
+    const { reader, queue } = this.#parts;
+    for await (const records of reader.records(queue.log, offsets)) {
+      if (this.#isClosed) return;
+      for (const record of records) use({ offset: record.offset, key: keyIdOf(record) });
+    }
+  }
+}
+
+/** True for a parked job that takes its place in its line by offset, once it is due. */
+function isWaiting(job: ParkedJob | undefined): boolean {
+  return job?.state === "waiting" || job?.state === "delayed";
+}

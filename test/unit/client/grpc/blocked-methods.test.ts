@@ -1,0 +1,66 @@
+/** What a client does if a proxy refuses a method that is only a shortcut. */
+import { Metadata } from "@grpc/grpc-js";
+import { expect, test, vi } from "vitest";
+
+import { KeyReads } from "../../../../src/client/grpc/consume/key-reads.js";
+import { LogReads } from "../../../../src/client/grpc/consume/log-reads.js";
+import { resolveClientOptions } from "../../../../src/client/grpc/options.js";
+import { AtomicRequests } from "../../../../src/client/grpc/produce/atomic-requests.js";
+import { LeaderWatch } from "../../../../src/client/grpc/produce/leader-watch.js";
+import { Features } from "../../../../src/common/api/features.js";
+import { fromServiceError, statusOfPage } from "../../../../src/wire/call-errors.js";
+import { ManualClock } from "../manual-clock.js";
+
+const limits = { signal: new AbortController().signal, deadlineMs: 60_000, timeoutMs: 1000 };
+
+function behindProxy(httpStatus: number) {
+  const clock = new ManualClock();
+  const asked: string[] = [];
+  const call = async (name: string) => {
+    if (name === "status") return { clusterId: null, term: 1, members: [], leader: null };
+    asked.push(name);
+    if (name === "produceAtomic") return "receipt";
+    throw fromServiceError(
+      Object.assign(new Error(), statusOfPage(httpStatus), { metadata: new Metadata() }),
+    );
+  };
+  const channels = { to: () => ({ call }), keepOnly: vi.fn() } as never;
+  const reads = LogReads.of(
+    { ...resolveClientOptions({ servers: ["proxy.test:1"] }), clock },
+    channels,
+  );
+  return { clock, asked, channels, reads };
+}
+
+test.each([200, 401, 403, 404])(
+  "after a page with %i, loops read keys for a while",
+  async (status) => {
+    const { clock, asked, channels, reads } = behindProxy(status);
+    const keys = new KeyReads(reads, channels, new Features(clock));
+    for (const count of [1, 1, 2]) {
+      const { isWhole = false } = (await keys.read({ key: "k" }, limits)) ?? {};
+      expect([isWhole, asked.length]).toEqual([false, count]);
+      await clock.advance(6000);
+    }
+  },
+);
+
+test.each([
+  [403, "receipt", 2],
+  [500, expect.objectContaining({ outcome: "unknown" }), 1],
+])("after a page with %i, atomic appends travel alone", async (status, first, count) => {
+  const { clock, asked, channels, reads } = behindProxy(status);
+  const requests = new AtomicRequests(
+    channels,
+    new LeaderWatch(reads.parts.servers, channels, clock),
+    clock,
+  );
+  for (const end of [first, "receipt"]) {
+    const sending = requests
+      .send("proxy.test:1", { parts: [] }, limits)
+      .catch((error: unknown) => error);
+    await clock.advance(1);
+    expect(await sending).toEqual(end);
+  }
+  expect(asked).toEqual(["produceAtomics", ...Array<string>(count).fill("produceAtomic")]);
+});

@@ -1,0 +1,232 @@
+/**
+ * Members compare their state, in virtual time. A change behind Raft's back stands in for a bug.
+ */
+import { expect, onTestFinished, test } from "vitest";
+
+import type { NodeCore } from "../../../src/agent/node-core.js";
+import { present } from "../../../src/common/assert.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import type { CursorTable } from "../../../src/state-machine/cursor-table.js";
+import type { LogTable } from "../../../src/state-machine/log-table.js";
+import type { Disk } from "../../../src/storage/disk/disk.js";
+import { TestCluster } from "../../../src/testing/index.js";
+import type { TestNode } from "../../../src/testing/index.js";
+import { insidesOf } from "../../../src/testing/insides.js";
+
+const compareMs = 3000;
+const coreOf = (node: TestNode | undefined): NodeCore => present(node?.life, "it runs").core;
+
+async function start(nodes = 3, intervalMs = compareMs) {
+  const options = { nodes };
+  const disks = new Map<string, Disk>();
+  insidesOf.set(options, () => (parts) => {
+    disks.set(parts.directory.identity.nodeId, parts.directory.disk);
+    return { ...parts, limits: { ...parts.limits, compareMs: intervalMs } };
+  });
+  const cluster = await TestCluster.start(options);
+  onTestFinished(async () => cluster.close());
+  const client = cluster.client();
+  const orders = client.log("orders", { create: true });
+  await orders.produce("first");
+  await cluster.advance(2500);
+  const run = async <T>(call: Promise<T>): Promise<T> => {
+    let isOver = false;
+    void call.catch(() => undefined).then(() => (isOver = true));
+    await cluster.until(() => isOver);
+    return call;
+  };
+  return {
+    cluster,
+    disks,
+    orders,
+    run,
+    leader: present(cluster.leader(), "a node leads"),
+    follower: present(cluster.followers()[0], "a node follows"),
+    /** Changes something, and waits for the comparisons that follow. */
+    async compare() {
+      // This keeps the cluster from resting.
+      cluster.network({});
+      await orders.produce("more");
+      await cluster.advance(3 * compareMs);
+    },
+    async findings(node = cluster.leader()) {
+      const { findings } = await run(coreOf(node).cluster.explain());
+      return findings.filter(({ code }) => code === "members-differ");
+    },
+    stopped: () =>
+      cluster.nodes
+        .filter((node) => node.life?.core.replica.serving.isOutvoted)
+        .map(({ name }) => name),
+  };
+}
+
+function addCursor(node: TestNode | undefined, name = "ghost"): void {
+  (coreOf(node).replica.state.cursors as CursorTable).apply(
+    { type: "create", log: 0, name, offset: 0 },
+    1,
+  );
+}
+
+test("an outvoted follower stops serving, even after a restart, but still votes", async () => {
+  const { cluster, orders, follower, leader, compare, findings, stopped, run } = await start();
+  const waiting = coreOf(follower)
+    .log.read(99, { waitMs: 600_000 })
+    .catch((error: unknown) => error);
+  addCursor(follower);
+  await compare();
+  expect(stopped()).toEqual([follower.name]);
+  const [finding, ...more] = await findings();
+  expect([finding?.severity, finding?.member?.name, more]).toEqual(["error", follower.name, []]);
+  expect(finding?.detail).toMatch(/the table cursors.*n1 and n3 against n2/);
+  expect(await run(waiting)).toMatchObject({ code: "unavailable" });
+  await expect(run(coreOf(leader).replica.transfer(follower.life?.self.id))).rejects.toThrow(
+    "can't lead",
+  );
+
+  await follower.restart();
+  const { logs, replica, cluster: service } = coreOf(follower);
+  await expect(logs.records(1).read(0)).rejects.toThrow("stopped serving");
+  await expect(replica.snapshot({ indexMin: 0, held: [] }).next()).rejects.toThrow(
+    "stopped serving",
+  );
+  await cluster.advance(1000);
+  expect(service.readiness().checks.filter(({ ok }) => !ok)).toMatchObject([
+    { name: "same-state" },
+  ]);
+  leader.crash();
+  const { offset } = await orders.produce("with its vote");
+  for (let count = 0; count < 6; count += 1) expect((await orders.read(offset)).offset).toBe(2);
+});
+
+test("an outvoted leader hands over, and the finding names the log", async () => {
+  const { cluster, leader, compare, findings, stopped } = await start();
+  (coreOf(leader).replica.state.logTable as LogTable).apply({
+    change: [{ log: 1, retentionMs: 1e9 }],
+  });
+  await compare();
+  expect(stopped()).toEqual([leader.name]);
+  expect(cluster.leader()?.name).toMatch(/n[23]/);
+  expect((await findings(leader))[0]?.detail).toContain("differ in the log orders,");
+});
+
+test("an outvoted member with the longest log passes it on, and then hands over", async () => {
+  const { cluster, orders, leader, follower, compare } = await start();
+  addCursor(follower);
+  await compare();
+  cluster.node("n3").crash();
+  await orders.produce("n3 lacks this");
+  leader.crash();
+  await cluster.node("n3").restart();
+  expect((await orders.produce("next")).offset).toBe(3);
+  expect(cluster.leader()?.name).toBe("n3");
+});
+
+test("a member that is kept after its difference has ended can lead again", async () => {
+  const { cluster, disks, leader, follower, compare, stopped, run } = await start();
+  const { id = "" } = follower.life?.self ?? {};
+  for (const nodes of [[follower], cluster.nodes]) {
+    for (const { replica } of nodes.map(coreOf)) {
+      (replica.state.logTable as LogTable).apply({ change: [{ log: 1, retentionMs: 1e9 }] });
+    }
+    await compare();
+    expect(stopped()).toEqual([follower.name]);
+  }
+  await run(present(disks.get(id), "it has a disk").remove("outvoted.json"));
+  await follower.restart();
+  cluster.network({});
+  await cluster.advance(3 * compareMs);
+  await run(coreOf(leader).replica.transfer(id));
+  await cluster.until(() => cluster.leader() === follower);
+  expect(stopped()).toEqual([]);
+});
+
+test("no snapshot replaces the state of an outvoted member", async () => {
+  const { cluster, orders, follower, compare } = await start();
+  addCursor(follower);
+  await compare();
+  await follower.stop();
+  for (let count = 0; count < 8; count += 1) await orders.produce(Buffer.alloc(600_000));
+  await follower.restart();
+  await cluster.advance(5000);
+  expect(
+    coreOf(cluster.leader())
+      .replica.status()
+      .followers.map(({ state }) => state),
+  ).toContain("snapshot");
+  expect(coreOf(follower).replica.state.cursors.size).toBe(1);
+});
+
+test("a member is compared soon after its start, and after a snapshot", async () => {
+  const { cluster, orders, follower, stopped } = await start(3, 3_600_000);
+  cluster.partition([follower]);
+  for (let count = 0; count < 8; count += 1) await orders.produce(Buffer.alloc(600_000));
+  // Until the leader misses the follower, it keeps these entries.
+  await cluster.advance(1000);
+  cluster.heal();
+  await cluster.advance(8000);
+  const { replica, comparing } = coreOf(follower);
+  expect([replica.snapshotCount, comparing.comparedIndex]).toEqual([1, replica.appliedIndex]);
+  addCursor(follower);
+  await orders.produce("more", { w: "all" });
+  await cluster.settle();
+  await follower.restart();
+  await cluster.advance(5000);
+  expect(stopped()).toEqual([follower.name]);
+});
+
+test.each([2, 3])("nobody stops if all %i members differ", async (nodes) => {
+  const { cluster, compare, findings, stopped } = await start(nodes);
+  for (const node of cluster.nodes) addCursor(node, node.name);
+  await compare();
+  expect(stopped()).toEqual([]);
+  expect((await findings()).map(({ detail }) => detail)).toEqual([
+    expect.stringContaining("No side has a majority"),
+  ]);
+});
+
+test("nobody stops in a mixed cluster, and its old leader needn't take part", async () => {
+  const { cluster, leader, follower, compare, findings, stopped } = await start(5);
+  const { self, core } = present(leader.life, "it runs");
+  core.comparing.answer = async () => Promise.reject(new ProglogError("not-found", "Old."));
+  core.stopMembership();
+  for (const node of cluster.followers()) coreOf(node).replica.hearAddress({ ...self, format: 4 });
+  addCursor(follower);
+  await compare();
+  expect(stopped()).toEqual([]);
+  expect((await findings(follower))[0]?.detail).toContain("Their releases differ");
+});
+
+test("the finding stays while the member is down, and ends with its removal", async () => {
+  const { leader, follower, compare, findings, run } = await start();
+  const { id = "" } = follower.life?.self ?? {};
+  addCursor(follower);
+  await compare();
+  follower.crash();
+  await compare();
+  expect(await findings()).toHaveLength(1);
+  await run(coreOf(leader).cluster.change({ type: "remove", id }));
+  expect(await findings()).toEqual([]);
+});
+
+test("members find a common entry under constant load, and write nothing when idle", async () => {
+  const { cluster, orders, leader, findings } = await start();
+  cluster.network({ delayMs: [5, 40] });
+  const { replica } = coreOf(leader);
+  const before = replica.appliedIndex;
+  const compared = (): number[] =>
+    cluster.nodes.map((node) => coreOf(node).comparing.comparedIndex);
+  // These calls are slower than Raft's messages, so the first try always comes too late.
+  for (const { comparing } of cluster.nodes.map(coreOf)) {
+    const answer = comparing.answer.bind(comparing);
+    comparing.answer = async (request) =>
+      cluster.clock.sleep(300).then(async () => answer(request));
+  }
+  const untilMs = cluster.nowMs + 3 * compareMs;
+  while (cluster.nowMs < untilMs) await orders.produce("load");
+  expect(Math.min(...compared())).toBeGreaterThan(before);
+  const { lastIndex } = replica.status();
+  cluster.network({});
+  await cluster.advance(5 * compareMs);
+  expect([...compared(), replica.status().lastIndex]).toEqual(Array(4).fill(lastIndex));
+  expect(await findings()).toEqual([]);
+});
