@@ -1,5 +1,5 @@
 /**
- * `npm run faults`: a front for the harness and the simulator (docs/fault-injection.md).
+ * `npm run faults`: the command that runs the harness and the simulator (docs/fault-injection.md).
  *
  * The exit code is 0 if every check passed, 1 if one failed, and 2 if an argument is wrong. However
  * the run ends, its processes and its temporary files go with it. Only the evidence of a failure

@@ -1,4 +1,4 @@
-/** This version goes on with what release 0.7.0 has added (write-events.ts). */
+/** This version works with the data that release 0.7.0 has added (write-events.ts). */
 import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";

@@ -1,4 +1,4 @@
-/** This version goes on with all that release 0.5.0 has added (write-outcomes.ts). */
+/** This version works with the data that release 0.5.0 has added (write-outcomes.ts). */
 import { readdir } from "node:fs/promises";
 
 import { expect, test } from "vitest";

@@ -1,4 +1,4 @@
-/** This version goes on with all that release 0.6.0 has added (write-priorities.ts). */
+/** This version works with the data that release 0.6.0 has added (write-priorities.ts). */
 import { readdir, readFile } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 

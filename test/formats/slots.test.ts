@@ -1,4 +1,4 @@
-/** This version goes on with the volume of slots that release 0.9.0 has left (write-slots.ts). */
+/** This version works with the volume of slots that release 0.9.0 has left (write-slots.ts). */
 import { readdirSync, rmSync } from "node:fs";
 
 import { expect, test } from "vitest";

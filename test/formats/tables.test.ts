@@ -1,4 +1,6 @@
-/** This version goes on with all that release 0.4.0 has written or restored (write-tables.ts). */
+/**
+ * This version works with the data that release 0.4.0 has written or restored (write-tables.ts).
+ */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 

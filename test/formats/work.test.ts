@@ -1,4 +1,4 @@
-/** This version goes on with the queues and topics that release 0.3.0 left (write-work.ts). */
+/** This version works with the queues and topics that release 0.3.0 left (write-work.ts). */
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 /**
- * Lets a release write keys of all lengths into a run, a segment and the notes of an object. It
+ * Lets a release write keys of all lengths into a run, a segment and an object's key blocks. It
  * needs Garage: `tsx test/formats/write-long-keys.ts CHECKOUT > format-FORMAT-long-keys.json`.
  * Never write the file of a released format again.
  */

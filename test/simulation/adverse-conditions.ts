@@ -1,6 +1,6 @@
 /**
- * What a seed decides for a bad day: wall clocks that are wrong (wall-clocks.ts), requests that
- * arrive seconds late (late-requests.ts), and one key that has most of the jobs.
+ * The adverse conditions that a seed chooses: wall clocks that are wrong (wall-clocks.ts), requests
+ * that arrive seconds late (late-requests.ts), and one key that has most of the jobs.
  */
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { Plan } from "./plan.js";

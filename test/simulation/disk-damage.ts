@@ -1,6 +1,6 @@
 /**
- * Damage to disks, which nodes must heal by themselves. Any file of any node can be hit, while the
- * node runs or is down, as long as the nodes that are hit are a minority of the voters.
+ * Damage to disks, which nodes must repair by themselves. Any file of any node can be hit, while
+ * the node runs or is down, as long as the nodes that are hit are a minority of the voters.
  *
  * The next damage waits until the cluster is healthy again. Only the last group of frames that a
  * node wrote to its Raft log is spared: damage there can't be told from a torn write

@@ -1,6 +1,6 @@
 /**
- * Disks that pause together, and links with a rate. In half of the seeds nothing else goes wrong.
- * The cluster must then keep its leader, and send each entry once (rule R-R10).
+ * Disks that pause together, and links with limited bandwidth. In half of the seeds nothing else
+ * goes wrong. The cluster must then keep its leader, and send each entry once (rule R-R10).
  */
 import type { Message } from "../../src/raft/index.js";
 import type { SeededRandom } from "../../src/testing/seeded-random.js";

@@ -1,5 +1,5 @@
 /**
- * A place in memory for the temporary files of tests.
+ * A directory in memory for the temporary files of tests.
  *
  * On a disk that tests share, a flush can wait for what another test has written, such as an
  * installed package. A node then misses its election timeout, and a test fails by chance.

@@ -1,6 +1,6 @@
 /**
- * An address on this machine that leads somewhere else. For example, it leads to a port with TLS,
- * so that the tests' clients, which only speak plain text, can use it.
+ * A local port that forwards connections to another address. For example, it forwards to a port
+ * with TLS, so that the tests' clients, which only speak plain text, can use it.
  */
 import { once } from "node:events";
 import { connect, createServer } from "node:net";

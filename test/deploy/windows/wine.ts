@@ -1,6 +1,6 @@
 /**
  * Runs Node.js for Windows under Wine. Wine isn't Windows: it shows neither durability, nor access
- * rights, nor virus scanners.
+ * permissions, nor virus scanners.
  *
  * Invariant: Wine runs in a network namespace that has only loopback, and Mono and Gecko are turned
  * off, so it reaches nothing and downloads nothing.

@@ -1,4 +1,4 @@
-/** Atomic appends on real processes: killed programs, and rights at every kind of server. */
+/** Atomic appends on real processes: killed programs, and permissions at every kind of server. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";

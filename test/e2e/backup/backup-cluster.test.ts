@@ -1,6 +1,6 @@
 /**
  * `proglog backup --all` and `proglog restore` as real processes: under load, through pipes, with
- * TLS and rights, and while nodes die.
+ * TLS and permissions, and while nodes die.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,7 +1,7 @@
 /**
  * Errors of a cluster that is healthy or has only lost members, on real nodes over HTTP and gRPC.
- * Checks the status, the code, whether to retry and the outcome of the write. Errors that need a
- * node in trouble or a second cluster are in unhealthy-nodes.test.ts.
+ * Checks the status, the code, whether to retry and the outcome of the write. Errors that need an
+ * unhealthy node or a second cluster are in unhealthy-nodes.test.ts.
  */
 import { Client, credentials, Metadata } from "@grpc/grpc-js";
 import type { ServiceError } from "@grpc/grpc-js";

@@ -1,7 +1,7 @@
 /**
- * Errors of nodes in trouble, and between nodes of two clusters, on real nodes over HTTP and gRPC.
- * Checks the status, the code, whether to retry and the outcome of the write, and that the trouble
- * passes.
+ * Errors of unhealthy nodes, and between nodes of two clusters, on real nodes over HTTP and gRPC.
+ * Checks the status, the code, whether to retry and the outcome of the write, and that the errors
+ * end.
  *
  * Not here: `offset-trimmed`, which retention.test.ts covers; `internal`, because no request
  * triggers it on a healthy node; and the reserved codes in docs/reference/errors.md.

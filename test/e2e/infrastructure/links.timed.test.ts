@@ -1,4 +1,6 @@
-/** Thin links aren't taken for dead, and long ones carry megabytes in each round trip. */
+/**
+ * Slow links aren't mistaken for dead ones, and high-latency links carry megabytes per round trip.
+ */
 import { randomBytes } from "node:crypto";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

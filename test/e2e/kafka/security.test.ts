@@ -1,4 +1,4 @@
-/** TLS, SASL PLAIN and the rights of the access file on the Kafka port. */
+/** TLS, SASL PLAIN and the permissions of the access file on the Kafka port. */
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** Makes random calls with the gRPC client, including its loops and workers. */
+/** Makes random calls with the gRPC client, including its consumers and workers. */
 import { setTimeout } from "node:timers/promises";
 
 import { GiveUp, RetryAfter } from "../../../src/index.js";

@@ -1,4 +1,4 @@
-/** Brings a cluster to rest, and reads what it holds over REST, so that states can be compared. */
+/** Makes a cluster idle, and reads what it holds over REST, so that states can be compared. */
 import { createHash } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 

@@ -1,5 +1,5 @@
 /**
- * Who isn't refused by each call, if the call names the log `payroll` wherever it can:
+ * Lists the callers that each call allows, if the call names the log `payroll` wherever it can:
  *
  * - `limited` is an administrator of another log, by its entry in the access file;
  * - `narrowed` is the same, by a claim in its token;

@@ -1,4 +1,4 @@
-/** Kafka's clients sign in with JWTs, and renew them on the way. */
+/** Kafka's clients sign in with JWTs, and renew them while they run. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
 import { acceptedFor, shop, shopContent, shopToken } from "../../support/security/provider.js";

@@ -1,4 +1,4 @@
-/** JWTs at running nodes and gateways: keys, tokens in addresses, expiry and shares. */
+/** JWTs at running nodes and gateways: keys, tokens in URLs, expiry and stream quotas. */
 import { once } from "node:events";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Destroys the cluster while programs use it, and founds a new one on the same hosts. One node gets
- * the restored or recovered disk, and the others join it with empty ones.
+ * Destroys the cluster while programs use it, and bootstraps a new one on the same hosts. One node
+ * gets the restored or recovered disk, and the others join it with empty ones.
  *
  * Invariant: the new cluster has every entry that any node has applied. So the ledger stays true,
  * and the model's checks cover both clusters as one history. bucket/restores.ts checks restores to

@@ -1,4 +1,4 @@
-/** What a seed decides about the clusters that follow the first one. */
+/** The part of a seed's plan that covers the restores and recoveries of its cluster. */
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { spoilingClasses } from "../plan.js";
 import type { Plan } from "../plan.js";

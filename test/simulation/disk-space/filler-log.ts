@@ -1,5 +1,5 @@
 /**
- * A log that fills most of a small disk. Each of its people has a tiny record in every segment, so
+ * A log that fills most of a small disk. Each person's key has a tiny record in every segment, so
  * an erasure rewrites the whole log, and frees almost nothing.
  */
 import { createHash } from "node:crypto";

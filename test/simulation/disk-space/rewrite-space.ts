@@ -1,6 +1,6 @@
 /**
- * Checks the bound on the room that rewrites take (ADR-0064), from the files on each disk. The
- * oldest file at a base offset is what the log needs there. Every other one is extra.
+ * Checks the bound on the disk space that rewrites take (ADR-0064), from the files on each disk.
+ * The oldest file at a base offset is what the log needs there. Every other one is extra.
  *
  * Only transfers may exceed the bound, so a file doesn't count if it was replaced during one. The
  * size of the disk shows whether such files give way. A power cut may bring deleted files back, so

@@ -1,8 +1,8 @@
 /**
- * For each kind of lie, a function that adds it to a true history.
+ * For each kind of anomaly, a function that adds it to a valid history.
  *
- * A lie names the kind of violation that the checker must find. `tell` returns undefined if the
- * history has no place for the lie. `pick` chooses one of several places.
+ * An anomaly names the kind of violation that the checker must find. `tell` returns undefined if
+ * the history has no place for the anomaly. `pick` chooses one of several places.
  */
 import type { AppendAttempt, FinalLog, History, ReadOperation } from "./history.js";
 import type { ViolationKind } from "./violations.js";

@@ -1,6 +1,6 @@
 /**
- * Tests of the checker: it accepts true histories, even unusual ones, and finds each kind of lie. A
- * checker that can't fail would prove nothing about a cluster.
+ * Tests of the checker: it accepts valid histories, even unusual ones, and finds each kind of
+ * anomaly. A checker that can't fail would prove nothing about a cluster.
  */
 import { property, assert as assertProperty, integer } from "fast-check";
 import { describe, expect, test } from "vitest";

@@ -1,5 +1,5 @@
 /**
- * Makes random true histories. A pretend log processes each operation at one moment between its
+ * Makes random valid histories. A model log processes each operation at one moment between its
  * start and its end, in the order of these moments.
  *
  * Attempts may take effect long after their client gave up, or stay unanswered. They may be retried

@@ -2,8 +2,8 @@
  * Groups attempts into logical writes.
  *
  * Attempts with the same producer and sequence are one write. An attempt without a producer is a
- * write of its own. The fate of a write is `ok` if any attempt was acknowledged, `rejected` if all
- * were rejected, and otherwise `unknown`.
+ * write of its own. The outcome of a write is `ok` if any attempt was acknowledged, `rejected` if
+ * all were rejected, and otherwise `unknown`.
  *
  * Invariant: a value belongs to only one write. Otherwise the history is malformed.
  */

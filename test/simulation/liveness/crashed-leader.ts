@@ -1,4 +1,6 @@
-/** Followers soon give up a leader whose process has crashed, and keep one that lives (R-E17). */
+/**
+ * Followers soon abandon a leader whose process has crashed, and keep one that is alive (R-E17).
+ */
 import { sleep } from "../../../src/common/clock.js";
 import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { World } from "../world.js";

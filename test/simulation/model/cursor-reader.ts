@@ -1,6 +1,7 @@
 /**
- * One loop with a cursor. A feature decides what the loop does with each record. The loop must
- * start where its cursor stood, and the records of an exclusive loop must carry a claim of its own.
+ * One consumer with a cursor. A feature decides what the consumer does with each record. The
+ * consumer must start where its cursor stood, and the records of an exclusive consumer must carry a
+ * claim of its own.
  */
 import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
 import type { Call } from "./call.js";

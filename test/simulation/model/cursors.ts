@@ -1,6 +1,6 @@
 /**
- * Loops that commit, and operators who set, reset, show and delete cursors. Each claim has a higher
- * epoch than all earlier claims under that name. moves.ts checks how cursors move.
+ * Consumers that commit, and operators who set, reset, show and delete cursors. Each claim has a
+ * higher epoch than all earlier claims under that name. moves.ts checks how cursors move.
  */
 import type { CursorDescription } from "../../../src/common/api/log-description.js";
 import { mayActAt } from "./call.js";

@@ -1,6 +1,6 @@
 /**
- * What a seed decides for the model: the programs, the logs and cursors that they share, and limits
- * that are so small that a short run reaches them.
+ * The part of a seed's plan that covers the model: the programs, the logs and cursors that they
+ * share, and limits that are so small that a short run reaches them.
  */
 import type { NodeLimits } from "../../../src/agent/node-core.js";
 import type { LogSettings } from "../../../src/common/api/log-description.js";

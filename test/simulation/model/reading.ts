@@ -1,7 +1,7 @@
 /**
- * Checks one loop over records. It gets each wanted record once and in order, and never skips one
- * silently, unless it was removed. Without `follow`, it ends only after all records that were
- * there when it began.
+ * Checks one consumer. It gets each wanted record once and in order, and never skips one silently,
+ * unless it was removed. Without `follow`, it ends only after all records that were there when it
+ * began.
  */
 import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
 import type { Scene } from "./feature.js";

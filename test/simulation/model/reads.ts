@@ -1,6 +1,6 @@
 /**
- * Loops without a cursor, with and without a filter, and questions about the end of a log. Some
- * loops are so slow that retention overtakes them.
+ * Consumers without a cursor, with and without a filter, and questions about the end of a log. Some
+ * consumers are so slow that retention overtakes them.
  */
 import type { Feature, Scene } from "./feature.js";
 import type { Handle } from "./handle.js";

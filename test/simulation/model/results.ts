@@ -1,7 +1,8 @@
 /**
- * Pipelines: loops that append a result to any log with the option `after`. Each result is appended
- * together with the move of the cursor past its record. So a record has only one result, unless its
- * cursor was reset or deleted. moves.ts checks that a failed append doesn't skip its record.
+ * Pipelines: consumers that append a result to any log with the option `after`. Each result is
+ * appended together with the move of the cursor past its record. So a record has only one result,
+ * unless its cursor was reset or deleted. moves.ts checks that a failed append doesn't skip its
+ * record.
  */
 import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
 import type { Call } from "./call.js";

@@ -1,5 +1,5 @@
 /**
- * Clerks who keep orders in one log, with a key for each order. Each reads an order's records,
+ * Clients that keep orders in one log, with a key for each order. Each reads an order's records,
  * decides, and appends only if nobody else has changed the order. In the end, every accepted record
  * must have seen the one before it, and every read must have found all records of its order.
  */

@@ -1,6 +1,6 @@
 /**
- * A TCP proxy on 127.0.0.1 that stands for a long or a thin link. Unlike tcp-proxy.ts, it holds any
- * number of bytes, so only the windows of its users limit what is under way.
+ * A TCP proxy on 127.0.0.1 that simulates high latency or low bandwidth. Unlike tcp-proxy.ts, it
+ * holds any number of bytes, so only the windows of its users limit what is in flight.
  */
 import { once } from "node:events";
 import { connect, createServer } from "node:net";

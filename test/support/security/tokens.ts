@@ -1,4 +1,4 @@
-/** An access file with a token for each right, for tests of what it protects. */
+/** An access file with a token for each permission, for tests of what it protects. */
 import { rights } from "../../../src/security/access.js";
 import type { Right } from "../../../src/security/access.js";
 

@@ -1,4 +1,4 @@
-/** Who owns what root writes, and what a process that is denied a file says. */
+/** Who owns the files that root writes, and the error message when access to a file is denied. */
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
  * Simulated new nodes form a cluster. All nodes that know each other directly or indirectly find
- * its founder.
+ * the node that bootstraps it.
  */
 import { expect, test } from "vitest";
 

@@ -1,4 +1,6 @@
-/** A node copes with its host, or names the cause. */
+/**
+ * How a node handles a low limit on open files, a replaced data directory and a newer checkpoint.
+ */
 import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
  * A restarted node reports that it's ready only after it has caught up with the others. It then
- * deletes the remains of an unfinished snapshot transfer.
+ * deletes the files left by an unfinished snapshot transfer.
  */
 import { expect, test } from "vitest";
 

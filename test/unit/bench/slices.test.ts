@@ -1,4 +1,7 @@
-/** How the benchmark charges work to the sides of a comparison, and how it judges age. */
+/**
+ * How the benchmark charges work to the sides of a comparison, and how it detects slowdowns and
+ * leaks over time.
+ */
 import { expect, test } from "vitest";
 
 import { costVerdict, heapVerdict } from "../../../scripts/bench/age/verdicts.js";

@@ -1,4 +1,4 @@
-/** Answers to the operations of the table, which stand in for a node or for a whole transport. */
+/** Fake answers to the API's operations, which replace a node or a whole transport in tests. */
 import { Calls } from "../../../src/client/core/calls.js";
 import type { CallsParts } from "../../../src/client/core/calls.js";
 import type { NodeCalls, RecordCalls } from "../../../src/client/grpc/node-calls.js";

@@ -1,4 +1,4 @@
-/** How proglog calls the functions of a program. */
+/** How proglog calls a program's callbacks. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import {

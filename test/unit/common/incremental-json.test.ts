@@ -1,4 +1,4 @@
-/** JSON in steps has the same text and values as JSON in one go. */
+/** Incremental JSON encoding and parsing give the same results as doing it all at once. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 

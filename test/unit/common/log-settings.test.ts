@@ -1,4 +1,4 @@
-/** Each row of the table of a log's settings reaches the places that can't follow the table. */
+/** Every log setting is supported by the code that isn't derived from the table of settings. */
 import { expect, test } from "vitest";
 
 import {

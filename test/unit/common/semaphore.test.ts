@@ -1,4 +1,4 @@
-/** The line of a semaphore: its order, and the ways to leave it. */
+/** A semaphore's wait queue: its order, and the ways in which a waiter leaves it. */
 import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 

@@ -1,4 +1,4 @@
-/** A gateway's reads from members that wait for the bucket, hang, or are behind a thin link. */
+/** A gateway's reads from members that wait for the bucket, hang, or are behind a slow link. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import type { CallLimits } from "../../../src/client/grpc/node-calls.js";

@@ -1,4 +1,6 @@
-/** How the gateway checks JSON, finds the place of a fault, and converts records in short steps. */
+/**
+ * How the gateway checks JSON, finds the position of an error, and converts records in short steps.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 

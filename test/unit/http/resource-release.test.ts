@@ -1,4 +1,4 @@
-/** Every request and every stream gives back the memory and the places that it took. */
+/** Every request and every stream releases the memory and the permits that it took. */
 import { expect, test } from "vitest";
 
 import { call, startGateway, eventually, readerOf } from "./harness.js";

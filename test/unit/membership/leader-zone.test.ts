@@ -1,4 +1,6 @@
-/** Where leadership goes with `--leader-zone`. Node n1 founds the cluster, and leads in term 2. */
+/**
+ * Where leadership goes with `--leader-zone`. Node n1 bootstraps the cluster, and leads in term 2.
+ */
 import { expect, test, vi } from "vitest";
 
 import { tunedCluster } from "../../support/tuned-cluster.js";

@@ -1,6 +1,6 @@
 /**
- * A node's own place in the cluster: the node asks for membership when it needs to, and notes the
- * answers on its disk.
+ * A node's own membership: the node asks to join when it needs to, and stores the answers on its
+ * disk.
  */
 import { describe, expect, test } from "vitest";
 

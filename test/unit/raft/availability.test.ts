@@ -82,7 +82,7 @@ test.each([3, 5].flatMap((count) => [400, 800, 2000, 4000].map((ms) => [count, m
   },
 );
 
-test("two of five nodes are down, and the leaders come to wait for a slow third", () => {
+test("with two of five nodes down, leadership settles although a third has a slow disk", () => {
   const cluster = new TimedCluster(5, 1);
   for (const id of ["4", "5"]) cluster.network.crash(id);
   cluster.syncMs.set("3", 2500);

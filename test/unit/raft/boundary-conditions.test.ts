@@ -1,4 +1,4 @@
-/** Rules of one core at their exact borders, and what it forgets when its role changes. */
+/** Boundary conditions of one Raft core, and what it forgets when its role changes. */
 import { expect, test } from "vitest";
 
 import type { Effect, Entry } from "../../../src/raft/index.js";
@@ -49,7 +49,7 @@ test("a snapshot is reported to nobody if no leader is known", () => {
   expect(only(fetched(new LoneCore(), 5), "send")).toEqual([]);
 });
 
-test("a cut makes no entry durable that is still being written", () => {
+test("a truncation doesn't mark entries as durable while they are still being written", () => {
   const core = new LoneCore();
   core.append({ entries: commands(1, 1) });
   core.append({ entries: commands(1, 4) });
@@ -99,7 +99,7 @@ test("a vote gives the candidate a whole timeout", () => {
   expect(sent(core.tick(9), "voteRequest")).toEqual([]);
 });
 
-test("a leader is ready only after a commit in its term, and starts without old debts", () => {
+test("a new leader is ready only after a commit in its term, and resets its uncommitted bytes", () => {
   const core = new LoneCore().lead();
   core.propose(16_384);
   core.sync();
@@ -122,7 +122,7 @@ test("the only voter can't hand over", () => {
   expect(core.step({ type: "transfer", id: 1 })).toMatchObject([{ reason: "no-other-voter" }]);
 });
 
-test("a leader ignores strangers, and entries that it didn't ask for", () => {
+test("a leader ignores non-members, and entries that it didn't ask for", () => {
   const core = new LoneCore().win();
   expect(
     [
@@ -147,7 +147,7 @@ test("a member is connected until it is silent or loses entries, and again once 
   expect(connected()).toEqual([true, false]);
 });
 
-test("a member has forgotten an entry once it has refused it for a timeout", () => {
+test("a member that rejects an acknowledged entry for a timeout is reported as having lost it", () => {
   const core = new LoneCore().lead();
   core.appendAnswer({ rejected: true, index: 1 });
   for (const [ticks, hasForgotten] of [
@@ -159,14 +159,14 @@ test("a member has forgotten an entry once it has refused it for a timeout", () 
   }
 });
 
-test("a window that is exactly full takes no more entries", () => {
+test("a window that is exactly full accepts no more entries", () => {
   const core = new LoneCore().lead();
   expect([4095, 1, 1].map((bytes) => sent(core.propose(bytes), "appendRequest").length)).toEqual([
     2, 2, 0,
   ]);
 });
 
-test("a silent stream whose entries were dropped becomes an offer", () => {
+test("a silent follower is offered a snapshot once the entries that it needs are dropped", () => {
   const core = new LoneCore().lead();
   core.propose(4096);
   core.appendAnswer({ index: 2 });
@@ -180,7 +180,7 @@ test("a silent stream whose entries were dropped becomes an offer", () => {
 test.each([
   ["silent", 2, {}],
   ["behind", 1, { 2: 1 }],
-])("a slow leader passes over a voter that is %s", (_, index, answers) => {
+])("a slow leader doesn't hand over to a voter that is %s", (_, index, answers) => {
   const core = new LoneCore({ commitTicksMax: 20 }, ["5", "1", "2", "3", "4"]).lead();
   core.propose(1, 1);
   core.sync();

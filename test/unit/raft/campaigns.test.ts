@@ -22,8 +22,8 @@ function handedOver(): { core: LoneCore; effects: Effect[] } {
   return { core, effects };
 }
 
-describe("the host hears", () => {
-  test("why a node campaigns, and hears it only once", () => {
+describe("the host is told", () => {
+  test("why a node campaigns, but only once", () => {
     const { core, effects } = handedOver();
     expect(causesOf(effects)).toEqual(["handover"]);
     expect(causesOf(core.voteAnswer({}))).toEqual([undefined]);
@@ -73,7 +73,7 @@ describe("a candidate", () => {
     expect(causesOf(next)).toEqual(["leader-silent"]);
   });
 
-  test("counts neither a yes nor a no from its previous poll", () => {
+  test("ignores grants and refusals from its previous pre-vote", () => {
     const core = new LoneCore({}, five);
     core.tick(10);
     core.voteAnswer({ from: "2", term: 1, preVote: true });
@@ -85,7 +85,7 @@ describe("a candidate", () => {
     expect(core.raft.role).toBe("candidate");
   });
 
-  test("doesn't count a late yes to a poll for a term that it has already entered", () => {
+  test("doesn't count a late pre-vote grant for a term that it has already entered", () => {
     const core = new LoneCore();
     core.append();
     core.sync();
@@ -94,7 +94,7 @@ describe("a candidate", () => {
     expect(core.raft.status()).toMatchObject({ role: "preCandidate", term: 1 });
   });
 
-  test("has a whole timeout for its votes, however long its poll took", () => {
+  test("has a whole timeout for its votes, however long its pre-vote took", () => {
     const core = new LoneCore();
     core.tick(18);
     core.voteAnswer({ term: 1, preVote: true });
@@ -107,7 +107,7 @@ describe("a candidate", () => {
     [0, 3],
     [5, 8],
     [9, 10],
-  ])("that is refused a vote after %i ticks polls again after %i", (refusedAt, pollsAt) => {
+  ])("that is refused a vote after %i ticks retries after %i", (refusedAt, pollsAt) => {
     const core = new LoneCore();
     core.tick(10);
     core.voteAnswer({ term: 1, preVote: true });
@@ -118,7 +118,7 @@ describe("a candidate", () => {
     expect(sent(core.tick(), "voteRequest")[0]).toMatchObject({ preVote: true, term: 2 });
   });
 
-  test("wins with a vote that arrives after its next polls were refused", () => {
+  test("wins with a vote that arrives after its next pre-votes were refused", () => {
     const core = new LoneCore();
     core.tick(10);
     core.voteAnswer({ term: 1, preVote: true });
@@ -131,7 +131,7 @@ describe("a candidate", () => {
     expect(core.raft.status()).toMatchObject({ role: "leader", term: 1 });
   });
 
-  test("that has won ignores a late yes to its next poll", () => {
+  test("that has won ignores a late grant for its next pre-vote", () => {
     const core = new LoneCore();
     core.tick(10);
     core.voteAnswer({ term: 1, preVote: true });
@@ -153,7 +153,7 @@ describe("a candidate", () => {
     expect(core.raft.role).toBe("leader");
   });
 
-  test("doesn't poll again any sooner because its poll was refused", () => {
+  test("doesn't start its next pre-vote sooner because the last one was refused", () => {
     const core = new LoneCore();
     core.append();
     core.sync();
@@ -176,7 +176,7 @@ describe("a voter", () => {
     expect(sent(core.askVote({ from: "3" }), "voteResponse")).toMatchObject([{ granted: false }]);
   });
 
-  test("doesn't put off its own campaign for a vote that it refuses or a poll that it grants", () => {
+  test("doesn't put off its own campaign for a vote that it refuses or a pre-vote that it grants", () => {
     const core = new LoneCore();
     core.askVote({ term: 1 });
     core.sync();
@@ -197,7 +197,7 @@ describe("a voter", () => {
     expect(sent(core.tick(), "voteRequest")[0]).toMatchObject({ preVote: true, term: 3 });
   });
 
-  test.each(["vote", "entry"])("refuses polls while its disk hangs on a %s", (kind) => {
+  test.each(["vote", "entry"])("refuses pre-votes while its disk hangs on a %s", (kind) => {
     const core = new LoneCore();
     core.append();
     core.sync();
@@ -210,7 +210,7 @@ describe("a voter", () => {
     expect(sent(core.askVote(poll), "voteResponse")).toMatchObject([{ granted: true }]);
   });
 
-  test("refuses a poll for a term that it has already entered", () => {
+  test("refuses a pre-vote for a term that it has already entered", () => {
     const core = new LoneCore();
     core.askVote({ term: 3 });
     for (const term of [2, 3]) {

@@ -116,7 +116,7 @@ test("false alarms at all followers change nothing while heartbeats arrive", () 
   expect(successor(alarm)).toBeUndefined();
 });
 
-test("a voter that is cut off from the leader can't win over one that hears it", () => {
+test("a voter that is cut off from the leader can't win while another still hears the leader", () => {
   const { network, report, successor } = start();
   network.isConnected = (...ends) => ends.includes("3");
   expect(successor(report)).toBeUndefined();
@@ -135,7 +135,7 @@ test.each([
   expect(network.core("2").role === "leader").toBe(granted);
 });
 
-test("a voter that has granted the pre-vote of an earlier one skips its turn", () => {
+test("a voter skips its turn after granting a pre-vote to a voter whose turn is earlier", () => {
   const { network, report } = start();
   report();
   network.tick("3", 7);

@@ -39,7 +39,7 @@ test.each<[Spare, string[]]>([
   expect(core.raft.blockingVoters(() => 100)).toEqual(blocking);
 });
 
-test("a voter needs room for the entries that it still lacks", () => {
+test("a voter needs disk space for the entries that it still lacks", () => {
   const core = waitingLeader();
   const neededBytes = (index: number) => 100 * (2 - index);
   run(core, { 2: 0, 3: 50 }, 1);
@@ -48,7 +48,7 @@ test("a voter needs room for the entries that it still lacks", () => {
   expect(core.raft.blockingVoters(neededBytes)).toEqual([]);
 });
 
-test("a voter that is installing a snapshot doesn't count as having room", () => {
+test("a voter that is installing a snapshot doesn't count as having disk space", () => {
   const core = new LoneCore().win();
   core.appendAnswer({ from: "2", index: 1, spareBytes: 0 });
   core.step({ type: "applied", index: 1 });
@@ -60,7 +60,7 @@ test("a voter that is installing a snapshot doesn't count as having room", () =>
   expect(core.raft.blockingVoters(() => 0)).toEqual([]);
 });
 
-test("a leader that a full voter delays doesn't count on the silent ones to do better", () => {
+test("a leader that is delayed by a full voter doesn't hand over while two others are silent", () => {
   const core = waitingLeader(["1", "2", "3", "4", "5"]);
   core.sync();
   for (let tick = 0; tick < 200; tick += 1) {
@@ -69,7 +69,7 @@ test("a leader that a full voter delays doesn't count on the silent ones to do b
   }
 });
 
-test("a new leader knows from the votes who is full, and doesn't count on the silent", () => {
+test("a new leader learns from votes which disks are full, and doesn't rely on silent voters", () => {
   const core = new LoneCore().lead();
   while (core.raft.role !== "preCandidate") core.tick();
   core.voteAnswer({ from: "2", term: core.raft.term + 1, preVote: true });
@@ -78,7 +78,7 @@ test("a new leader knows from the votes who is full, and doesn't count on the si
   expect(core.raft.blockingVoters(() => 0)).toEqual(["2"]);
 });
 
-test("a leader with slow commits passes over a full voter, and never reminds it", () => {
+test("a leader with slow commits never asks a full voter to take over, even on a retry", () => {
   const core = waitingLeader();
   core.sync();
   expect(run(core, { 2: 0, 3: 1 }, 200)).toEqual({ cause: "commits-slow", to: "3" });

@@ -79,7 +79,7 @@ describe("a follower is unfit", () => {
     expect(seen.indexOf("applying-stuck")).toBe(11);
   });
 
-  test("while its applying is stuck for long, and fit again once it has caught up", () => {
+  test("while it's stuck applying entries, and fit again once it has caught up", () => {
     const core = Object.assign(new LoneCore(), { applies: false });
     core.append({ entries: commands(1, 200) });
     core.sync();
@@ -95,7 +95,7 @@ describe("a follower is unfit", () => {
     expect(fitnessOf(core)).toBe("fit");
   });
 
-  test("for two timeouts after its trouble", () => {
+  test("for two timeouts after its disk has recovered", () => {
     const core = Object.assign(new LoneCore(), { disk: { isFull: true } });
     follow(core, 1, false);
     core.disk = { isFull: false };
@@ -112,14 +112,14 @@ describe("a leader", () => {
     [{ 2: "fit", 3: "fit", 4: "disk-full" }, false],
     [{ 2: "fit", 3: "applying-stuck" }, true],
     [{ 2: "fit", 3: "unfit", 4: "reads-stuck", 5: "writes-stuck" }, true],
-  ])("of five with the followers %j is failing: %s, and leads on", (followers, isFailing) => {
+  ])("of five with the followers %j is failing: %s, and keeps leading", (followers, isFailing) => {
     const core = new LoneCore({}, five).lead();
     const effects = lead(core, 200, followers);
     expect(saysFailing(effects)).toBe(isFailing);
     expect(core.raft.status()).toMatchObject({ role: "leader", lastIndex: 1 });
   });
 
-  test("that is unfit tests the others with one no-op, and stops failing at once", () => {
+  test("that is unfit probes the others with one no-op, and stops failing once it recovers", () => {
     const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
     expect(saysFailing(lead(core, 100, allFit))).toBe(true);
     expect(core.raft.status()).toMatchObject({ role: "leader", lastIndex: 2 });
@@ -142,7 +142,7 @@ describe("a leader", () => {
     expect(saysFailing(run())).toBe(true);
   });
 
-  test("may be four timeouts behind with applying, unless that stands still", () => {
+  test("may fall four timeouts behind in applying entries, if it keeps making progress", () => {
     const ticksUntilUnfit = (isMoving: boolean): number => {
       const core = Object.assign(new LoneCore().lead(), { applies: false });
       core.propose(...Array.from({ length: 100 }, () => 1));
@@ -169,7 +169,7 @@ describe("a leader", () => {
     expect(fitnessOf(core)).toBe("fit");
   });
 
-  test("that is unfit appends no test during a transfer, which would outdate the target", () => {
+  test("that is unfit appends no no-op during a transfer, so the target stays up to date", () => {
     const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
     core.step({ type: "transfer", id: 1, target: "2" });
     lead(core, 5, allFit);
@@ -183,7 +183,7 @@ describe("a leader", () => {
     expect(only(core.append({ term: 2 }), "stateChanged")).toMatchObject([{ cause: "newer-term" }]);
   });
 
-  test("whose commits are slow passes over an unfit voter", () => {
+  test("whose commits are slow doesn't hand over to an unfit voter", () => {
     const core = new LoneCore({ commitTicksMax: 100 }).lead();
     core.propose(1);
     const effects = lead(core, 101, { 2: "reads-stuck", 3: "fit" });
@@ -206,7 +206,7 @@ describe("a leader", () => {
     ["full", { 2: "fit", 3: "reads-stuck" }, "disk-full"],
     ["full", { 2: "reads-stuck" }, undefined],
     ["unreadable", { 2: "fit", 3: "reads-stuck" }, undefined],
-  ])("that is %s beside %j leaves by itself with the cause %s", (trouble, followers, cause) => {
+  ])("that is %s, with followers %j, steps down with cause %s", (trouble, followers, cause) => {
     const core = new LoneCore().lead();
     lead(core, 1, allFit);
     core.disk = { isFull: trouble === "full", readTicks: trouble === "unreadable" ? 99 : 0 };
@@ -218,7 +218,7 @@ describe("a leader", () => {
     expect(only(effects.flat(), "stateChanged")[0]?.cause).toBe(cause);
   });
 
-  test("whose disk hangs leaves to followers that store the no-op, however slowly", () => {
+  test("whose disk hangs steps down if its followers store the no-op, however slowly", () => {
     const core = new LoneCore().lead();
     let index = 1;
     for (let tick = 1; tick <= 55; tick += 1) {
@@ -294,7 +294,7 @@ describe("a leader", () => {
   });
 });
 
-describe("a leader with older voters stays", () => {
+describe("a leader whose voters run an older release keeps leading", () => {
   /** Ticks the leader. Its followers have stored the entries up to the index, by default all. */
   function leadOlder(core: LoneCore, ticks: number, index?: number): void {
     for (let tick = 0; tick < ticks; tick += 1) {
@@ -305,7 +305,7 @@ describe("a leader with older voters stays", () => {
     }
   }
 
-  test("if it's full, but they store nothing", () => {
+  test("if its disk is full, but they store nothing", () => {
     const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
     leadOlder(core, 50, 1);
     expect(core.raft.role).toBe("leader");
@@ -333,7 +333,7 @@ describe("a leader with older voters stays", () => {
 });
 
 describe("a follower of a failing leader", () => {
-  test("polls after two timeouts, and follows on if that fails", () => {
+  test("starts a pre-vote after two timeouts, and keeps following if it loses", () => {
     const core = new LoneCore();
     expect(sent(follow(core, 21), "voteRequest")).toEqual([]);
     expect(sent(follow(core, 1), "voteRequest")).toHaveLength(2);
@@ -341,7 +341,7 @@ describe("a follower of a failing leader", () => {
     expect(core.raft.status()).toMatchObject({ role: "follower", leaderId: "2", term: 1 });
   });
 
-  test("campaigns once it has won the poll, unless the leader has recovered", () => {
+  test("campaigns once it has won the pre-vote, unless the leader has recovered", () => {
     for (const [hasRecovered, role] of [
       [false, "candidate"],
       [true, "follower"],
@@ -354,13 +354,13 @@ describe("a follower of a failing leader", () => {
     }
   });
 
-  test("stays loyal while it's unfit itself", () => {
+  test("neither starts nor grants a pre-vote while it's unfit itself", () => {
     const core = Object.assign(new LoneCore(), { disk: { readTicks: 99 } });
     expect(sent(follow(core, 100), "voteRequest")).toEqual([]);
     expect(grants(core)).toBe(false);
   });
 
-  test("grants the poll of a fit voter after its own test, even if new entries have come", () => {
+  test("grants a fit voter's pre-vote after a delay, even if it has newer entries itself", () => {
     const core = new LoneCore();
     core.append({ entries: commands(1, 5) });
     const poll = { lastIndex: 4, lastTerm: 1 };
@@ -380,7 +380,7 @@ describe("a follower of a failing leader", () => {
   });
 });
 
-test("an unfit node says so in its polls, and flags survive the wire", () => {
+test("an unfit node says so in its pre-votes, and flags survive the wire", () => {
   const follower = Object.assign(new LoneCore(), { disk: { isFull: true } });
   const leader = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
   const [poll] = sent(follower.tick(20), "voteRequest");

@@ -33,7 +33,7 @@ describe("the configuration in force", () => {
     ]);
   });
 
-  test("is still a later one after a snapshot, and the snapshot's once the later one is cut", () => {
+  test("survives an earlier snapshot, and reverts to the snapshot's if its entry is truncated", () => {
     const core = new LoneCore();
     core.append({ entries: [configurationAt(1), ...commands(2, 3), configurationAt(4)] });
     expect(only(install(core, 2, withLearner(11)), "configured")).toMatchObject([
@@ -178,7 +178,7 @@ describe("forwarded reads", () => {
     expect(only(core.tick(), "readRejected")).toMatchObject([{ readId: 3 }]);
   });
 
-  test("get the leader's verdict once, and then make room for others", () => {
+  test("are answered once, and then no longer count towards the limit", () => {
     const core = new LoneCore({ readCountMax: 1 });
     core.append();
     const answers = [true, false].flatMap((rejected, readId) => {

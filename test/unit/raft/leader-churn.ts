@@ -1,6 +1,6 @@
 /**
- * Short reigns: leaders that follow each other quickly. Each is elected by a bare majority, whose
- * members change, and is soon cut off or killed.
+ * Leader churn (short reigns): leaders that follow each other quickly. Each is elected by a bare
+ * majority, whose members change, and is soon cut off or killed.
  *
  * Most bugs in elections and commitment need an entry that one leader sent to few nodes and a later
  * leader finds. Raft's figure 8 is a series of four such reigns. With only the other faults,

@@ -17,7 +17,7 @@ function verdictsOf(effects: readonly Effect[]): (number | string)[] {
 }
 
 describe("proposals", () => {
-  test("fill the room exactly, and a refused one takes neither room nor an index", () => {
+  test("can fill the byte limit exactly, and a refused one uses neither bytes nor an index", () => {
     const core = new LoneCore({ uncommittedBytesMax: 10 }).lead();
     expect(verdictsOf(core.propose(1, 10))).toEqual([2, "overloaded"]);
     core.sync();
@@ -31,7 +31,7 @@ describe("proposals", () => {
     expect(verdictsOf(core.propose(4, 7, 1))).toEqual([2, "overloaded", "overloaded"]);
   });
 
-  test("get back exactly the room of the entries that are committed", () => {
+  test("free exactly their own bytes of the limit when they are committed", () => {
     const core = new LoneCore({ uncommittedBytesMax: 10 }).lead();
     core.propose(1, 2, 3, 4);
     core.sync();
@@ -64,7 +64,7 @@ describe("a read from disk for a slow follower", () => {
 
   const loaded = { type: "loaded", peer: "3", entries: commands(2, 4) } as const;
 
-  test("is a reason to step down if that disk hangs, although nothing commits", () => {
+  test("doesn't keep a leader with a hung disk from stepping down, although nothing commits", () => {
     const core = loading();
     core.propose(1);
     const effects = Array.from({ length: 32 }, () => [
@@ -104,7 +104,7 @@ describe("a read from disk for a slow follower", () => {
     expect(core.step({ type: "loadFailed", peer: "3" })).toEqual([]);
   });
 
-  describe("that finds damage leads to an offer", () => {
+  describe("that finds damage leads to a snapshot offer", () => {
     function offering(): LoneCore {
       const core = loading();
       core.step({ type: "loadFailed", peer: "3" });
@@ -177,7 +177,7 @@ describe("a refused append", () => {
   });
 });
 
-test("a late answer doesn't take back a follower's part in a round of reads", () => {
+test("a late answer doesn't undo a follower's confirmation of a read round", () => {
   const core = new LoneCore({}, ["1", "2", "3", "4", "5"]).lead();
   core.step({ type: "read", readId: 1 });
   core.appendAnswer({ index: 1, round: 1 });

@@ -478,7 +478,7 @@ describe("thesis §6 clients", () => {
 });
 
 describe("thesis §9.6 pre-vote", () => {
-  test("§9.6 a poll changes nothing on the node that is asked", () => {
+  test("§9.6 a pre-vote changes nothing on the node that is asked", () => {
     const network = clusterOf({ voters: 3 });
     network.campaign("1");
     for (const message of network.take({ to: "2" })) network.deliver(message);

@@ -38,7 +38,7 @@ test("stays if each commit is in time, although some entries always wait", () =>
   expect(reign(new LoneCore(options).lead(), { lagTicks: 90 })).toBeUndefined();
 });
 
-test("if the others are no quorum, stays until commits have been slow for 60 timeouts", () => {
+test("without a quorum of other voters, leads until commits have been slow for 60 timeouts", () => {
   expect(reign(new LoneCore(options).lead(), { heard: ["2"] })).toEqual({
     ticks: 601,
     cause: "commits-slow",
@@ -46,7 +46,7 @@ test("if the others are no quorum, stays until commits have been slow for 60 tim
   });
 });
 
-test("lets one try all the same once a commit has taken 60 election timeouts", () => {
+test("hands over anyway once a single commit has taken 60 election timeouts", () => {
   const core = new LoneCore(options).lead();
   core.propose(...Array.from({ length: 100 }, () => 1));
   core.sync();
@@ -62,14 +62,14 @@ test.each([
   [2, 400],
   [3, 500],
   [2000, 500],
-])("after %i slow leaders, it waits for %i ticks, and tells the next", (slowLeaders, ticks) => {
+])("after %i slow leaders, waits %i ticks and passes the count on", (slowLeaders, ticks) => {
   const core = new LoneCore(options).lead();
   core.voteAnswer({ granted: false, slowLeaders });
   expect(reign(core)?.ticks).toBe(ticks - 1);
   expect(toldCount(core)).toBe(slowLeaders + 1);
 });
 
-test("the only voter leaves once its disk has hung for 60 timeouts, and returns with it", () => {
+test("the only voter steps down if its disk hangs for 60 timeouts, and leads once it recovers", () => {
   const core = new LoneCore(options, ["1"]).lead();
   core.propose(1);
   expect(only(core.tick(600), "stateChanged")).toEqual([]);
@@ -87,7 +87,7 @@ test("forgets a handover that has helped", () => {
   expect(toldCount(core)).toBeUndefined();
 });
 
-test("a pause doesn't delay the rule for lost entries", () => {
+test("the backoff after slow leaders doesn't delay stepping down for lost entries", () => {
   const core = new LoneCore(options).lead();
   core.voteAnswer({ granted: false, slowLeaders: 3 });
   core.propose(1);
@@ -95,7 +95,7 @@ test("a pause doesn't delay the rule for lost entries", () => {
   expect(reign(core)).toMatchObject({ ticks: 31, cause: "entries-stalled" });
 });
 
-test("asks again if a member still follows it an election timeout later", () => {
+test("repeats the handover if a member still follows it an election timeout later", () => {
   const core = new LoneCore(options).lead();
   reign(core);
   const asked = () => sent(core.appendAnswer({ from: "3", index: 2 }), "timeoutNow");

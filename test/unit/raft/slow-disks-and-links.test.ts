@@ -59,7 +59,7 @@ test("the leader hands over if its disk hangs, and it hears only one follower", 
   expect(sent(effects.flat(), "timeoutNow")).toMatchObject([{ to: "3" }]);
 });
 
-test("entries that are still on their way aren't sent again", () => {
+test("entries that are still in flight aren't sent again", () => {
   const core = new LoneCore().lead();
   const effects = [...core.propose(1), ...core.sync(), ...run(core, 100, 1)];
   expect(appendsTo("2", effects).flatMap(({ entries }) => entries)).toHaveLength(1);

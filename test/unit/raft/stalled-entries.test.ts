@@ -1,6 +1,6 @@
 /**
  * A leader whose heartbeats arrive, while its entries don't (rule R-E13). Its followers run a
- * release before 0.9.0, so it has to leave by itself.
+ * release before 0.9.0, so it has to step down by itself.
  */
 import { expect, test } from "vitest";
 
@@ -34,7 +34,7 @@ function loseEntries(core: LoneCore): LoneCore {
   return core;
 }
 
-test("leaves followers that are only slow to the rule for slow commits", () => {
+test("doesn't treat entries as stalled if the followers are only slow", () => {
   expect(ticksAsLeader(withProposals(1), () => 1)).toBe(Infinity);
 });
 
@@ -98,7 +98,7 @@ test("steps down even if the other follower waits for a snapshot", () => {
   expect(core.raft.role).toBe("follower");
 });
 
-test("leaves with a hung disk if its only older voter has become silent", () => {
+test("steps down with a hung disk if the only voter on an older release is silent", () => {
   const core = new LoneCore().lead();
   core.propose(1);
   for (let tick = 0; tick < 4 * electionTicks; tick += 1) {

@@ -175,7 +175,7 @@ describe("a transfer of leadership", () => {
     expect(answersTo(network, 2)).toEqual(["transferred"]);
   });
 
-  test("asks its target, even if a transfer to another voter is under way", () => {
+  test("asks its target, even if a transfer to another voter is in progress", () => {
     const network = ledCluster({ voters: 3 });
     network.step("1", { type: "transfer", id: 1, target: "3" });
     network.step("1", { type: "transfer", id: 2, target: "2" });
@@ -215,7 +215,7 @@ test("entries that aren't durable on this node are never dropped", () => {
   expect(network.core("1").status().snapshotIndex).toBe(1);
 });
 
-test("a node that leads again has room for as many uncommitted bytes as before", () => {
+test("a node that leads again accepts as many uncommitted bytes as before", () => {
   const network = ledCluster({ voters: 3, raft: { uncommittedBytesMax: 10 } });
   network.partition([["1"], ["2", "3"]]);
   network.propose("1", 1, "12345678");

@@ -71,7 +71,7 @@ test("a member that connects again is dialled at the address that it announces, 
   expect(hostOf(book.peers(late), "a")).toBe("three:8400");
 });
 
-test("a new HTTP address counts as much as a new gRPC address", () => {
+test("a new HTTP address is handled like a new gRPC address", () => {
   const book = new AddressBook(silent);
   const [before, after] = [at("a", "one"), { ...at("a", "one"), httpAddr: "one:6000" }];
   book.peers([before]);
@@ -82,7 +82,7 @@ test("a new HTTP address counts as much as a new gRPC address", () => {
   expect(book.peers([changed])).toEqual([changed]);
 });
 
-test("keeps a limited number of strangers: those that were heard last", () => {
+test("remembers a limited number of non-members, and keeps the most recently heard", () => {
   const book = new AddressBook(() => true);
   for (let nth = 0; nth < 132; nth += 1) book.hear(at(`s${nth}`, `host${nth}`));
   book.hear(at("s0", "host0"));

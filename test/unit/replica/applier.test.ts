@@ -176,7 +176,7 @@ test("reports each change of logs that leaves files to delete", () => {
   expect(trims).toEqual([2]);
 });
 
-test("reads once at a time, and applies only what is committed when the read ends", async () => {
+test("runs one read at a time, and applies only what is committed when the read ends", async () => {
   const { applier, reads } = applierAt(0);
   applier.committed(1);
   applier.committed(2);

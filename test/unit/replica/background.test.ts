@@ -39,7 +39,7 @@ test("pauses grow with failures, end with a success, and are skipped while work 
   expect(logged).toEqual(["a", "e"]);
 });
 
-test("a part keeps failing once it fails again after 30 s, whatever other parts do", async () => {
+test("a part is reported as failing if it fails again after 30 s, whatever other parts do", async () => {
   const { background, task, pass } = start();
   task.failed(new Error("first"), 1);
   await pass(30);
@@ -54,7 +54,7 @@ test("a part keeps failing once it fails again after 30 s, whatever other parts 
   expect(background.failing).toEqual([]);
 });
 
-test("a broken invariant is reported at once, but a deleted log is no bug", () => {
+test("a broken invariant is reported at once, but a deleted log isn't a bug", () => {
   const { background, logged, task } = start();
   task.failed(new MissingLog("deleted"));
   expect(background.failing).toEqual([]);
@@ -63,7 +63,7 @@ test("a broken invariant is reported at once, but a deleted log is no bug", () =
   expect(logged).toEqual(["deleted", "task-bug"]);
 });
 
-test("a stop waits for the step, ignores its error, and ends the finding", async () => {
+test("a stop waits for the step, ignores its error, and clears the finding", async () => {
   const { background, logged, stop, task, pass } = start();
   const steps: ((error: Error) => void)[] = [];
   const step = async () => new Promise<boolean>((_, reject) => steps.push(reject));

@@ -1,5 +1,5 @@
 /**
- * The first start of a cluster's first node, interrupted at any point: it founds once and
+ * The first start of a cluster's first node, interrupted at any point: it bootstraps once and
  * completely.
  */
 import { expect, test } from "vitest";
@@ -85,7 +85,7 @@ async function works(disk: SimulatedDisk, what: string): Promise<void> {
 const modes: readonly CrashMode[] = ["lose-unsynced", "keep-some"];
 
 test.each(modes)(
-  "R-M9: a power cut (%s) at any disk call of the first start leaves a node that can found its cluster",
+  "R-M9: a power cut (%s) at any disk call of the first start leaves a node that can bootstrap its cluster",
   async (mode) => {
     const whole = diskOf(1);
     await (await open(whole)).close();

@@ -76,7 +76,7 @@ test("a full leader stays and answers reads if one of three nodes is down", asyn
   expect([await client.endOffset(), termOf(cluster)]).toEqual([1, term]);
 });
 
-test("the age of reads is that of the oldest, or of a slower one just before", () => {
+test("read latency is the age of the oldest pending read, or of a slower one that just ended", () => {
   const ages = new ReadLatency();
   const [first, twin] = [ages.start(), ages.start()];
   expect([ages.tick(), ages.tick()]).toEqual([1, 2]);

@@ -11,7 +11,7 @@ async function withFull(...names: string[]) {
   return { cluster, client: cluster.client() };
 }
 
-test("appends are refused until a majority has room, and a finding names the others", async () => {
+test("appends are refused until a majority has disk space, and a finding names the others", async () => {
   const { cluster, client } = await withFull("n2", "n3");
   const refusal = { code: "disk-full", outcome: "not_applied" };
   await expect(client.produce("x", { timeoutMs: 1000 })).rejects.toMatchObject(refusal);
@@ -23,7 +23,7 @@ test("appends are refused until a majority has room, and a finding names the oth
   expect(await client.produce("x")).toMatchObject({ offset: 0 });
 });
 
-test("a full leader hands over by itself, but only once a majority has room", async () => {
+test("a full leader hands over by itself, but only once a majority has disk space", async () => {
   const { cluster, client } = await withFull("n1", "n2");
   await cluster.advance(6000);
   expect(cluster.leader()?.name).toBe("n1");

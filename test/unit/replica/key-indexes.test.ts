@@ -131,7 +131,7 @@ test.each([
   },
 );
 
-test("files of an index that was given up before a restart are deleted", async () => {
+test("files of an index that was turned off before a restart are deleted", async () => {
   const disk = quickDisk();
   const first = start(disk);
   await first.pass(1000);
@@ -156,7 +156,7 @@ test.each([
   await indexes.close();
 });
 
-test("after a fault, an index is tried again some seconds later, not at every look", async () => {
+test("after a fault, an index is tried again some seconds later, not at every check", async () => {
   const { disk, indexes, pass, batches, warnings } = start();
   disk.onCall = ({ operation }) => (operation === "create" ? "full" : "ok");
   for (let second = 0; second < 8; second += 1) await pass(1000);
@@ -195,7 +195,7 @@ test("appends to 1000 logs with an index read nothing again, even after a rest",
   await indexes.close();
 });
 
-test("an index says how far it has come, as long as it lacks many records", async () => {
+test("an index reports its progress while it's many records behind", async () => {
   const { disk, indexes, pass, append } = start();
   append(200);
   disk.onCall = ({ operation }) => (operation === "create" ? "full" : "ok");
@@ -230,7 +230,7 @@ test.each(["find", "open", "append"] as const)(
   },
 );
 
-test("an index that has all records isn't opened again just to look", async () => {
+test("periodic checks don't reopen an index that is up to date", async () => {
   const { indexes, pass, openCount } = start();
   await pass(1000);
   await indexes.find(1)?.find({ key: "a" }, 0);

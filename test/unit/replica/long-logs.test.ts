@@ -230,7 +230,7 @@ test("last() reads little, however long the key's history is", async () => {
   expect([page.records.length, again.bytes() - before < 64 * 1024]).toEqual([10, true]);
 });
 
-test("an index that is being built shows, and calls that wait for it say so", async () => {
+test("an index that is being built is reported, and calls that wait for it say so", async () => {
   const { cluster, client, node } = await start({}, 1);
   const log = client.log("orders", { create: true });
   const batch = Array.from({ length: 10_000 }, () => ({ key: "a", value: "" }));

@@ -495,7 +495,7 @@ test("a full disk refuses appends, but not the trims that free it", async () => 
   await bench.replica.close();
 });
 
-test("deletes the remains of snapshot transfers only once it has caught up with a leader", async () => {
+test("deletes files left by snapshot transfers only once it has caught up with a leader", async () => {
   const bench = new Bench();
   const { replica } = bench;
   replica.disk.tidy();

@@ -106,7 +106,7 @@ test("rejections and votes are always sent", () => {
   expect(sent).toHaveLength(3);
 });
 
-test("a heartbeat without news waits for the tick, unless a newer message replaces it", () => {
+test("a heartbeat that isn't urgent waits for the tick, unless a newer message replaces it", () => {
   const { box, sent } = outbox();
   const commits = (): number[] =>
     sent.splice(0).map((message) => (message.type === "appendRequest" ? message.commitIndex : -1));

@@ -241,7 +241,7 @@ test("a node with a full disk stops when it is asked to", async () => {
   await until(() => (isStopped ? true : undefined));
 });
 
-test("a follower with a full disk holds up nobody, and catches up when there is room", async () => {
+test("a follower with a full disk holds up nobody, and catches up when there is free space", async () => {
   const leader = await three(49);
   const disk = net.disk("n3");
   disk.capacityBytes = 0;

@@ -71,7 +71,7 @@ test("appends that arrive together share an entry, and are answered in order wit
   expect(proposals.pendingBytes).toBe(0);
 });
 
-test("a repeated append gets the place of the first one", () => {
+test("a duplicate append gets the offset and time of the original", () => {
   add("again");
   place(5, 1);
   const original = { sequence: 1, offset: 4, count: 1, timestampMs: 3 };
@@ -220,7 +220,7 @@ test("losing leadership never makes an append wait longer than its timeout", () 
   expect(codes()).toEqual(["a outcome-unknown unknown"]);
 });
 
-test("an append that runs out of time before it has a place is neither applied nor proposed", () => {
+test("an append that times out before it has an entry is neither proposed nor applied", () => {
   add("a", 10);
   add("b", 1000);
   clock.advance(10);
@@ -395,7 +395,7 @@ test("only an append with a producer may be sent again after an unknown outcome"
   expect(proposals.isEmpty).toBe(true);
 });
 
-test("an append hears once that its own entry is on the disk, unless it has its answer", () => {
+test("an append is notified once when its entry is durable, unless it was already answered", () => {
   const confirmed: string[] = [];
   const addQuick = (name: string, timeoutMs: number): void => {
     const done = (): void => undefined;

@@ -117,7 +117,7 @@ test("a number of copies that the remaining members can't have is never met", ()
   expect(ended).toEqual([["three", { isMet: true, acks: 3 }]]);
 });
 
-test("giving up a wait ends only that wait and makes room for another, and does nothing if the wait has already ended", () => {
+test("cancelling a wait ends only that wait and frees its capacity, and does nothing once it has ended", () => {
   const { disks, waits, ended, add } = world(2);
   const giveUp = add("left", 4, 3);
   add("stays", 4, 3);
@@ -182,7 +182,7 @@ test("each wait ends at its own deadline, whatever the order in which they were 
   }
 });
 
-test("an entry that has its copies is confirmed, even without room or time to wait", () => {
+test("an entry with enough copies is confirmed even at the limit of waits, or with no time left", () => {
   const { ended, add } = world(1);
   add("waits", 9, 3);
   add("no room", 3, 2);

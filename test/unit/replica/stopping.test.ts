@@ -124,7 +124,7 @@ test("the caller of a membership change gets an error if the leader can't commit
   expect(await failure).not.toMatchObject({ outcome: "not_applied" });
 }, 30_000);
 
-test("a membership change that is under way when the node stops has an unknown outcome", async () => {
+test("a membership change that is in progress when the node stops has an unknown outcome", async () => {
   const leader = await three(27);
   const { id } = leader.status();
   net.cut(id);

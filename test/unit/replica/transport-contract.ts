@@ -119,7 +119,7 @@ export function transportContract(
       return { net, a, b };
     }
 
-    test("delivers messages unaltered, and in order on each lane", async () => {
+    test("delivers messages unaltered, and in order on each peer stream", async () => {
       const { net, a, b } = await pair();
       await connect(net);
       const sent: Message[] = [];

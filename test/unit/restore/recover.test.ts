@@ -1,7 +1,7 @@
 /**
- * Recovering a survivor: a node that starts with the recovered directory leads alone and has all
- * its records. After a power cut at any point, the directory belongs to the old cluster or the new
- * one.
+ * Recovering a surviving node: a node that starts with the recovered directory leads alone and has
+ * all its records. After a power cut at any point, the directory belongs to the old cluster or the
+ * new one.
  */
 import { describe, expect, test } from "vitest";
 

@@ -1,4 +1,4 @@
-/** What a survey says about the directory of one survivor. */
+/** What a node report says about the data directory of one surviving node. */
 import { expect, test } from "vitest";
 
 import { verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";

@@ -1,4 +1,4 @@
-/** Tokens, certificates and rights: who may do what, and which access files are refused. */
+/** Tokens, certificates and permissions: who may do what, and which access files are refused. */
 import { X509Certificate } from "node:crypto";
 
 import { beforeAll, describe, expect, test } from "vitest";

@@ -1,4 +1,4 @@
-/** How rights add up and shrink, and which visits end when they change. */
+/** How permissions add up and shrink, and which auth contexts end when they change. */
 import { expect, test, vi } from "vitest";
 
 import { plainCaller as caller } from "../../../src/common/caller.js";

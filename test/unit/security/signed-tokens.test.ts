@@ -1,4 +1,4 @@
-/** Which JWTs are accepted, what they may do, and when visits with them end. */
+/** Which JWTs are accepted, what they may do, and when their auth contexts end. */
 import fc from "fast-check";
 import { SignJWT, UnsecuredJWT } from "jose";
 import { expect, onTestFinished, test, vi } from "vitest";

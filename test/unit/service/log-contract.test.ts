@@ -1,6 +1,6 @@
 /**
  * What src/service/api.ts promises about the log, checked on a node with simulated parts and on the
- * stand-in that the tests of HTTP and gRPC use.
+ * fake that the tests of HTTP and gRPC use.
  */
 import { afterEach, describe, expect, test } from "vitest";
 

@@ -1,4 +1,4 @@
-/** Comparisons on a node that needs very long for its checksums. */
+/** Consistency checks on a node that is very slow to compute its checksums. */
 import { expect, test, vi } from "vitest";
 
 import { WorkBudget } from "../../../src/common/work-budget.js";

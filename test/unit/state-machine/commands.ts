@@ -1,4 +1,4 @@
-/** Frames of commands, as a replica makes them, and a short way to their results. */
+/** Frames of commands, as a replica makes them, and a helper that gets their results. */
 import { encodeCommand } from "../../../src/state-machine/command.js";
 import type { CursorChange } from "../../../src/state-machine/cursor-table.js";
 import type { LogChanges } from "../../../src/state-machine/log-table.js";

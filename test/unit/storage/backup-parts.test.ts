@@ -122,7 +122,7 @@ test.each([16, 24, 32])("a header with too large a number at %i is refused", asy
   await expect(readerOf(bytes)).rejects.toThrow("the header is damaged");
 });
 
-test("a checkpoint that is written in steps has the same bytes, also beyond ASCII", async () => {
+test("a checkpoint that is written in steps has the same bytes, even with non-ASCII text", async () => {
   const state = { ...emptyCheckpoint, configuration: "Zürich 😀" };
   const parts: Buffer[] = [];
   const writer = new BackupWriter(async (bytes) => void parts.push(bytes), randomFrom(1), origin);

@@ -148,7 +148,7 @@ describe("a frame", () => {
     );
   });
 
-  test("keeps its body's checksum when its index, term and place are set", () => {
+  test("keeps its body's checksum when its index, term and location are set", () => {
     const body = Buffer.from("never read again");
     const frame = build({}, Buffer.from("condition"), body);
     stampSlot(frame, 77, 8);

@@ -168,7 +168,7 @@ describe("an identity", () => {
     expect(copy?.()).toBe(file?.());
   });
 
-  test("isn't written again by a restore if both files have it, so a full disk will do", async () => {
+  test("isn't written again by a restore if both files have it, so it works on a full disk", async () => {
     const disk = quickDisk();
     const formation = { ...identity.formation, founderAddr: "b:1" };
     await writeIdentity(disk, { ...bound, formation, members: ["b:1"], replaces: "old" });

@@ -63,7 +63,7 @@ test.each(lives)("%s take no memory", (_, start) => {
   expect(grownBytes).toBeLessThan(4_000_000);
 });
 
-test("the places of a million kept entries stay outside the heap", () => {
+test("the locations of a million kept entries stay outside the heap", () => {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
   const places = new EntryLocations();

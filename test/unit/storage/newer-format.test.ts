@@ -20,7 +20,7 @@ function raising(format: number): ReturnType<typeof entry> {
   };
 }
 
-test("a Raft log with such an entry is neither opened nor salvaged, unless it was cut", async () => {
+test("a Raft log with a newer-format entry can't be opened or salvaged, unless it was cut", async () => {
   const disk = quickDisk();
   const { log } = await openLog(disk);
   await append(log, { hardState: { term: 2, vote: "" }, frames: [entry(1, 1), raising(newer)] });
@@ -31,7 +31,7 @@ test("a Raft log with such an entry is neither opened nor salvaged, unless it wa
   expect((await salvageRaftLog(disk, "raft")).damage).toBeUndefined();
 });
 
-test("a restore doesn't take such an entry for a hole in the journal", async () => {
+test("a restore doesn't mistake an entry of a newer format for a hole in the journal", async () => {
   const read = async (format: number) =>
     refuseNewerFrames("journal", Buffer.concat([entry(1, 1).frame, raising(format).frame]));
   await expect(read(formatVersionMax)).resolves.toBeUndefined();

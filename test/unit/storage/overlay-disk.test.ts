@@ -1,4 +1,4 @@
-/** A trial sees its own changes, and the disk beneath it sees none. */
+/** An overlay disk sees its own changes, and the underlying disk stays unchanged. */
 import { expect, test } from "vitest";
 
 import { randomInteger } from "../../../src/common/random.js";
@@ -32,7 +32,7 @@ async function change(disk: Disk): Promise<void> {
   await replaceFile(disk, "a/4", Buffer.from("new"));
 }
 
-test("a trial ends with the files that the real disk would have, and leaves that disk alone", async () => {
+test("an overlay ends with the files that the real disk would have, and leaves that disk alone", async () => {
   const real = quickDisk();
   for (const path of ["a/1", "a/2", "a/3", "a/4", "b/1"]) {
     await real.makeDirectory(path.slice(0, 1));
@@ -47,7 +47,7 @@ test("a trial ends with the files that the real disk would have, and leaves that
   expect(tried).toEqual(await filesOf(real));
 });
 
-test("a trial takes writes beyond its limit, but can't read them", async () => {
+test("an overlay accepts writes beyond its limit, but can't read them", async () => {
   const file = await new OverlayDisk(quickDisk(), 4).create("file");
   await writeAll(file, 0, Buffer.from("kept"));
   await writeAll(file, 4, Buffer.from("lost"));
@@ -56,7 +56,7 @@ test("a trial takes writes beyond its limit, but can't read them", async () => {
 });
 
 test.each([1, 2, 3])(
-  "a trial's file reads like a real one after any writes and cuts: %i",
+  "an overlay's file reads like a real one after any writes and cuts: %i",
   async (seed) => {
     const [real, random] = [quickDisk(), randomFrom(seed)];
     const pick = (): number => randomInteger(random, 30);

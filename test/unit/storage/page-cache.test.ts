@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { PageCache } from "../../../src/storage/page-cache.js";
 import type { CachedPages } from "../../../src/storage/page-cache.js";
 
-test("drops the least recently used page of any file, and reuses a forgotten file's room", () => {
+test("drops the least recently used page of any file, and reuses a forgotten file's memory", () => {
   const cache = new PageCache(5000);
   const one: CachedPages = new Map();
   const other: CachedPages = new Map();

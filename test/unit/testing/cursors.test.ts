@@ -1,5 +1,6 @@
 /**
- * A loop starts at its cursor. The program moves the cursor by a commit or together with an append.
+ * A consumer starts at its cursor. The program moves the cursor by a commit or together with an
+ * append.
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 

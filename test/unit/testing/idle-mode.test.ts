@@ -1,4 +1,4 @@
-/** A healthy cluster passes over a long time with few events, and a program sees no difference. */
+/** A healthy cluster skips a long time with few events, and a program sees no difference. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { EventQueue } from "../../../src/testing/event-queue.js";

@@ -1,6 +1,6 @@
 /**
- * A time limit for starting a connection doesn't affect it later, and nothing is kept of a
- * connection that has ended.
+ * A timeout for starting a connection doesn't affect it later, and nothing is kept of a connection
+ * that has ended.
  */
 import { once } from "node:events";
 

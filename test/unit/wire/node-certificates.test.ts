@@ -1,4 +1,4 @@
-/** The authorities that a node accepts for its own certificate. */
+/** The CAs that a node accepts for its own certificate. */
 // @peculiar/x509 needs this polyfill to be loaded first.
 import "reflect-metadata";
 import { createPublicKey } from "node:crypto";

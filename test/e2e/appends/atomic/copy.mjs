@@ -1,6 +1,6 @@
 /**
  * Copies each record of a log into two others, as a worker or with a cursor. After the given number
- * of records, it kills itself while a call is under way.
+ * of records, it kills itself while a call is in flight.
  */
 import { Client } from "proglog";
 import { HttpClient } from "proglog/http";

@@ -1,4 +1,4 @@
-/** What a seed decides for atomic appends. */
+/** The part of a seed's plan that covers atomic appends. */
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import type { Plan } from "../../plan.js";
 

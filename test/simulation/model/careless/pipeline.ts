@@ -1,6 +1,6 @@
 /**
- * A loop with a new cursor, over `consume()` or `batches()`. It finishes each record with a call
- * that it doesn't await, and stops at the first failure that it sees. moves.ts checks that the
+ * A consumer with a new cursor, over `consume()` or `batches()`. It finishes each record with a
+ * call that it doesn't await, and stops at the first failure that it sees. moves.ts checks that the
  * cursor passes no unfinished record, and this file that `onProgress` doesn't.
  */
 import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";

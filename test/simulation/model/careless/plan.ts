@@ -1,6 +1,7 @@
 /**
- * What a seed decides for careless programs: their mix of calls, and small limits. The clients are
- * under test here, so the cluster is small, and has only faults that a client can notice.
+ * The part of a seed's plan that covers careless programs: their mix of calls, and small limits.
+ * The clients are under test here, so the cluster is small, and has only faults that a client can
+ * notice.
  */
 import type { ProducerLimits } from "../../../../src/client/grpc/options.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";

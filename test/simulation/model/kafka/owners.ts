@@ -1,6 +1,6 @@
 /**
- * Who owns which partition, judged by what coordinators have answered. Elections change nothing:
- * a partition has one owner at a time, generations never fall, a member keeps its place while its
+ * Who owns which partition, judged by what coordinators have answered. Elections change nothing: a
+ * partition has one owner at a time, generations never fall, a member stays in its group while its
  * session lasts, and a group has no rebalance without a cause.
  *
  * These promises start with the disk format that stores groups. Every method runs at a coordinator.

@@ -1,4 +1,4 @@
-/** What a seed decides for Kafka's topics, producers and groups. */
+/** The part of a seed's plan that covers Kafka's topics, producers and groups. */
 import type { GroupLimits } from "../../../../src/kafka/groups/coordinator.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import type { Plan } from "../../plan.js";

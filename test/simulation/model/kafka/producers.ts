@@ -1,5 +1,5 @@
 /**
- * Idempotent producers with up to five requests under way. Each leaves its records once, in order
+ * Idempotent producers with up to five requests in flight. Each leaves its records once, in order
  * and without gaps, unless the cluster has too many producers to remember them.
  *
  * Every third producer is like kafkajs: it gives the sequence of a failed batch to other records.

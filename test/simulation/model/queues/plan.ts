@@ -1,4 +1,4 @@
-/** What a seed decides for queues. */
+/** The part of a seed's plan that covers queues. */
 import type { QueueSettings } from "../../../../src/common/api/queues.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import type { Plan } from "../../plan.js";

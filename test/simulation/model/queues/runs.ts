@@ -1,6 +1,6 @@
 /**
  * Each call of a handler, and the checks at its start: the job is due and unfinished, it is the
- * next of its key, and no other handler holds it or its key. The queue has room for it.
+ * next of its key, and no other handler holds it or its key. The queue has capacity for it.
  */
 import type { JobRules } from "../../../../src/common/api/job-options.js";
 import { priorities } from "../../../../src/common/api/queues.js";

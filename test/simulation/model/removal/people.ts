@@ -1,6 +1,6 @@
 /**
- * The records of people. Each key is used for a while, in only one log. So after its erasure, or
- * after its tombstone has expired, nothing of it may be left.
+ * Writes records that stand for personal data. Each key is used for a while, in only one log. So
+ * after its erasure, or after its tombstone has expired, nothing of it may be left.
  */
 import { json } from "../../../../src/client/grpc/record.js";
 import type { Scene } from "../feature.js";

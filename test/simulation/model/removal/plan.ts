@@ -1,4 +1,4 @@
-/** What a seed decides for compaction and erasure. */
+/** The part of a seed's plan that covers compaction and erasure. */
 import type { LogSettings } from "../../../../src/common/api/log-description.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import type { Plan } from "../../plan.js";

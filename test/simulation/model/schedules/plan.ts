@@ -1,4 +1,4 @@
-/** What a seed decides for schedules. */
+/** The part of a seed's plan that covers schedules. */
 import type { ScheduleRule } from "../../../../src/common/api/schedules.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import type { Plan } from "../../plan.js";

@@ -1,4 +1,4 @@
-/** Roles, proxies, authorities and profiles, with mocks of S3, STS and a proxy on 127.0.0.1. */
+/** Roles, proxies, CA certificates and profiles, with mocks of S3, STS and a proxy on 127.0.0.1. */
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";

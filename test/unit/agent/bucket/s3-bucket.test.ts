@@ -1,4 +1,4 @@
-/** What the adapter sends, what it makes of odd answers, and how it uses its connections. */
+/** What the S3 adapter sends, how it handles unexpected responses, and how it uses connections. */
 import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 

@@ -1,4 +1,4 @@
-/** What the adapter makes of the errors in S3's documentation, and of those of other servers. */
+/** How the S3 adapter classifies the errors in S3's documentation, and those of other servers. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

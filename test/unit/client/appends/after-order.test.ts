@@ -1,4 +1,7 @@
-/** An append with `after` waits for the earlier ordered appends to its log, and shares their loss. */
+/**
+ * An append with `after` waits for the earlier ordered appends to its log, and fails if they are
+ * lost.
+ */
 import { describe, expect, test } from "vitest";
 
 import type { Client } from "../../../../src/client/client.js";

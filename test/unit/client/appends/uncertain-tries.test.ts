@@ -1,4 +1,7 @@
-/** What both clients send with a try, and that no strange answer passes for a certain one. */
+/**
+ * What both clients send with a try, and that an unexpected answer never counts as a definite
+ * outcome.
+ */
 import { expect, test, vi } from "vitest";
 
 import { partsOf } from "../../../../src/client/core/log-base.js";

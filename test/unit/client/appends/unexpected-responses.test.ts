@@ -1,4 +1,7 @@
-/** Appends keep their true outcome beside proxies, strangers and answers that come out of turn. */
+/**
+ * Appends report their true outcome after unexpected responses, such as those of proxies and older
+ * servers.
+ */
 import { expect, test, vi } from "vitest";
 
 import { restoreMsMin } from "../../../../src/client/core/consumers/bookmark.js";

@@ -1,6 +1,6 @@
 /**
- * Loops that claim a cursor, while answers are late or lost. At most one worker at a time may get
- * records.
+ * Consumers that claim a cursor, while answers are late or lost. At most one worker at a time may
+ * get records.
  */
 import { describe, expect, test } from "vitest";
 

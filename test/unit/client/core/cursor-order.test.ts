@@ -1,4 +1,4 @@
-/** The order in which a loop's commits, appends and renewals reach the cluster. */
+/** The order in which a consumer's commits, appends and renewals reach the cluster. */
 import { expect, test } from "vitest";
 
 import { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.js";

@@ -1,4 +1,4 @@
-/** A table and a loop with a claim survive the mistakes of a program's functions. */
+/** A table and a consumer with a claim survive errors in a program's callbacks. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { Table } from "../../../../src/client/core/keys/table.js";

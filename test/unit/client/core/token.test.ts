@@ -1,4 +1,4 @@
-/** When a client asks its function for a token. */
+/** When a client asks its token callback for a token. */
 import { expect, test, vi } from "vitest";
 
 import { TokenSource } from "../../../../src/client/core/token.js";

@@ -1,4 +1,6 @@
-/** Typed values, tables and the options of loops and appends, for both clients, on a real node. */
+/**
+ * Typed values, tables and the options of consumers and appends, for both clients, on a real node.
+ */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** A loop that waits too long for its next record ends, whenever the wait begins. */
+/** A consumer that waits too long for its next record ends, whenever the wait begins. */
 import { expect, test } from "vitest";
 
 import { ConsumerTimeout } from "../../../../src/client/core/wait-timeout.js";

@@ -1,4 +1,7 @@
-/** How often an `HttpClient` tries again. The desk's client always draws the longest pause. */
+/**
+ * How often an `HttpClient` tries again. The client of manual-http.ts always draws the longest
+ * pause.
+ */
 import { expect, test } from "vitest";
 
 import { manualHttp } from "./manual-http.js";

@@ -1,4 +1,4 @@
-/** A client of fake servers, and loops and appends that a test watches. */
+/** A client of fake servers, and consumers and appends that a test watches. */
 import { onTestFinished } from "vitest";
 
 import { HttpClient } from "../../../../src/client/http.js";

@@ -1,4 +1,4 @@
-/** A loop over HTTP never passes a record that a server has left out, unless it is removed. */
+/** A consumer over HTTP never passes a record that a server has left out, unless it is removed. */
 import { expect, test } from "vitest";
 
 import { linesOf, manualHttp, shown, timestamp, watch, watchLoop } from "./manual-http.js";

@@ -1,4 +1,4 @@
-/** Reads and loops over HTTP, with servers that hang, break off or fall behind. */
+/** Reads and consumers over HTTP, with servers that hang, break off or fall behind. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import { HttpClient, json } from "../../../../src/client/http.js";

@@ -1,5 +1,5 @@
 /**
- * Calls that wait for room in a producer's buffer. They keep their order, and their number is
+ * Calls that wait for space in a producer's buffer. They keep their order, and their number is
  * limited.
  */
 import { setFlagsFromString } from "node:v8";

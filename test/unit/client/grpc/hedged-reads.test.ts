@@ -1,4 +1,6 @@
-/** When a read behind a load balancer gets copies, and which of them counts. */
+/**
+ * When a read behind a load balancer is hedged (sent again in parallel), and which answer is used.
+ */
 import { PassThrough } from "node:stream";
 
 import { expect, test, vi } from "vitest";

@@ -1,4 +1,4 @@
-/** What a silent loop with a filter asks the nodes. */
+/** What an idle consumer with a filter asks the nodes. */
 import { expect, test, vi } from "vitest";
 
 import { LagCheck } from "../../../../src/client/grpc/consume/lag-check.js";

@@ -1,4 +1,4 @@
-/** Finding a place in a log by time, with a node in memory. */
+/** Finding a position in a log by time, with a node in memory. */
 import { expect, test } from "vitest";
 
 import { LogReads } from "../../../../src/client/grpc/consume/log-reads.js";

@@ -1,4 +1,4 @@
-/** The tries of reads and loops: which node is asked when, and which error is reported. */
+/** The tries of reads and consumers: which node is asked when, and which error is reported. */
 import { describe, expect, test } from "vitest";
 
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";

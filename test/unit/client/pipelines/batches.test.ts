@@ -1,4 +1,4 @@
-/** `batches()` yields the records of `consume()` in lists, and reading ahead skips none. */
+/** `batches()` yields the records of `consume()` in batches, and reading ahead skips none. */
 import { describe, expect, test } from "vitest";
 
 import { ManualNodes, watch } from "../grpc/manual-nodes.js";

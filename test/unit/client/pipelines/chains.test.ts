@@ -1,4 +1,4 @@
-/** Several appends are under way, and keep their order. */
+/** Several appends are in flight, and keep their order. */
 import { expect, test } from "vitest";
 
 import { Producers } from "../../../../src/state-machine/producers.js";

@@ -1,4 +1,4 @@
-/** Calls of different kinds share a request, and each keeps its own place, receipt and error. */
+/** Calls of different kinds share a request, and each keeps its own position, receipt and error. */
 import { describe, expect, test } from "vitest";
 
 import type { Client, ProglogError } from "../../../../src/index.js";

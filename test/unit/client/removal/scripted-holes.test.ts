@@ -1,4 +1,4 @@
-/** Loops and tables over gRPC, at nodes that send exactly the holes that the test chooses. */
+/** Consumers and tables over gRPC, at nodes that send exactly the holes that the test chooses. */
 import { expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";

@@ -1,4 +1,4 @@
-/** The right that each route needs if the nodes have an access file. */
+/** The permission that each route needs if the nodes have an access file. */
 import { expect, test } from "vitest";
 
 import { openApi } from "../../../../src/http/routes/routes.js";

@@ -1,4 +1,4 @@
-/** Rights of pages of other origins, without and with `--allow-origin`. */
+/** What pages of other origins may do (CORS), with and without `--allow-origin`. */
 import { describe, expect, test } from "vitest";
 
 import { openApi } from "../../../../src/http/routes/routes.js";

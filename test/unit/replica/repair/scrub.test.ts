@@ -269,7 +269,7 @@ test("a failure from before a restart still keeps the pass from counting", async
   expect([world.hasReachedLast(), scrub.progress?.completedMs]).toEqual([true, 0]);
 });
 
-test("a pass that ended under a clock far ahead gets older all the same", async () => {
+test("the age of the last pass grows even if its end is dated far in the future", async () => {
   const world = await twoLogs();
   const state = JSON.stringify({ beganMs: 0, completedMs: 2 ** 48 });
   await replaceFile(world.disk, "scrub.json", Buffer.from(state));

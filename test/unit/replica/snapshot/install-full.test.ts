@@ -1,4 +1,4 @@
-/** A disk that is full while a snapshot is being put in force only delays it (ADR-0004). */
+/** A disk that is full while a snapshot is being installed only delays it (ADR-0004). */
 import { afterEach, expect, test } from "vitest";
 
 import { ReplicaNet, append, until } from "../replica-net.js";
@@ -9,7 +9,7 @@ afterEach(async () => {
   await net.close();
 });
 
-test("a full disk only delays a snapshot that is being put in force", async () => {
+test("a full disk only delays a snapshot that is being installed", async () => {
   net = new ReplicaNet(2, 41, { checkpointBytes: 100_000, keepBytes: 100_000 });
   await net.start("n1");
   const leader = await net.leader();

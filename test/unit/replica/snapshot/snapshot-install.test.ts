@@ -1,4 +1,4 @@
-/** Installing a snapshot: it comes into force completely or not at all, whatever else happens. */
+/** Installing a snapshot: it takes effect completely or not at all, whatever else happens. */
 import { afterEach, expect, test } from "vitest";
 
 import type { Member } from "../../../../src/raft/index.js";
@@ -82,7 +82,7 @@ async function behind(seed: number): Promise<{ leader: Replica; member: Member }
   return { leader, member };
 }
 
-test("readers find every existing record while a snapshot is put in force", async () => {
+test("readers find every existing record while a snapshot is installed", async () => {
   const { member } = await behind(32);
   const learner = net.replica(member.id);
   let isInstalling = false;
@@ -108,7 +108,7 @@ test("readers find every existing record while a snapshot is put in force", asyn
   expect([...faults].filter((name) => name !== "ProglogError")).toEqual([]);
 });
 
-test("R-S3: a stop while a snapshot is put in force loses nothing", async () => {
+test("R-S3: a stop while a snapshot is installed loses nothing", async () => {
   for (const delayedCall of ["rename", "syncDirectory", "list", "truncate", "removeTree"]) {
     const { leader, member } = await behind(33);
     let isThere = false;

@@ -1,6 +1,6 @@
 /**
- * Putting a snapshot in force, among everything else that happens on a node. The parts around it
- * are stand-ins whose calls a test can block.
+ * Installing a snapshot, among everything else that happens on a node. The parts around it are
+ * fakes whose calls a test can block.
  */
 import { beforeEach, expect, test } from "vitest";
 
@@ -97,7 +97,7 @@ function persist(token: number, snapshot?: Persist["snapshot"]): void {
   installing.persist({ truncateFrom: token, frames: [] }, about);
 }
 
-test("deletes the remains of transfers at the start, and once after each transfer that breaks", async () => {
+test("deletes files left by transfers at the start, and once after each transfer that breaks", async () => {
   start();
   for (const expected of [["discard"], ["discard", "fetch", "discard"]]) {
     for (let look = 0; look < 3; look += 1) {
@@ -219,7 +219,7 @@ test("after a failed install, nothing is applied, cut or reported as durable", a
   expect([...stopped].sort()).toEqual(["applying", "checkpoints"]);
 });
 
-test.each(["fetch", "discard"])("a stop can wait until the files are at rest: %s", async (name) => {
+test.each(["fetch", "discard"])("a stop can wait for a running %s to finish", async (name) => {
   start();
   held.add(name);
   if (name === "fetch") installing.fetch("n2", 5);

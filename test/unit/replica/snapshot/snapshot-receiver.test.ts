@@ -1,5 +1,5 @@
 /**
- * In which order a fetched snapshot is put in force, so that a crash never leaves a gap, and what
+ * In which order a fetched snapshot is installed, so that a crash never leaves a gap, and what
  * follows from a fault of a member or of the node's own disk.
  */
 import { crc32 } from "node:zlib";
@@ -86,7 +86,7 @@ test("deletes old segments only after the checkpoint that doesn't name them is s
 });
 
 test.each(["sync", "save the checkpoint"])(
-  "an install waits for room on the disk to %s, unless the node stops or the disk fails",
+  "an install waits for disk space to %s, unless the node stops or the disk fails",
   async (name) => {
     const failure = new DiskError("io", "write", "a file");
     for (const end of ["room", "stop", "failure"]) {

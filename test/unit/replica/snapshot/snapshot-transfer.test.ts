@@ -216,7 +216,7 @@ describe("a snapshot", () => {
     expect(sent[0]?.get(ref.baseOffset)).toBe(whole?.bytes);
   });
 
-  test("leaves no file open if a full disk has no room for the tail of a segment", async () => {
+  test("leaves no file open if a full disk has no space for the tail of a segment", async () => {
     const [sender, behind] = [await member("n1", 100), await member("n2", 97)];
     await behind.log.close();
     const { disk, openCount } = countingOpenFiles(behind.disk);
@@ -312,7 +312,7 @@ describe("a snapshot", () => {
     expect(await endAfter(node, fetched)).toBe(sender.log.endOffset);
   });
 
-  test("reads the remains of an earlier transfer only once, however many members are asked", async () => {
+  test("reads the files left by an earlier transfer only once, however many members are asked", async () => {
     const senders = [await member("n1", 100), await member("n2", 100), await member("n3", 100)];
     const [first, second, third] = senders;
     if (first === undefined || second === undefined) throw new Error("there are three members");

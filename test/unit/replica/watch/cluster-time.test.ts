@@ -59,7 +59,7 @@ test.each([hourMs, -hourMs])("two voters outvote a leader that is off by %i ms",
   expect([offMs(), offMs(hourMs)]).toEqual([0, 0]);
 });
 
-test.each([hourMs, -hourMs])("it takes three of five voters to be off by %i ms", (aheadMs) => {
+test.each([hourMs, -hourMs])("three of five voters must agree to shift by %i ms", (aheadMs) => {
   const { real, state, time, offMs, hear } = node();
   state.timestampMs = real.wallNow();
   time.setOthers(["b", "c", "d", "e"], []);
@@ -106,7 +106,7 @@ test("a message that waited for an hour, while this node was paused, changes not
   expect(offMs()).toBe(0);
 });
 
-test("of two voters that disagree, the one counts that agrees with the former leader", () => {
+test("if two voters disagree, the one that agrees with the former leader wins", () => {
   const { real, time, offMs, hear } = node();
   time.hearLeader(real.wallNow());
   hear("b", -hourMs);
@@ -120,7 +120,7 @@ test("a leader that has just started takes the former leader's time from a voter
   expect(offMs()).toBe(0);
 });
 
-test("of the times that voters tell, the one counts that was held up least", () => {
+test("the least delayed of the times that voters report is used", () => {
   const { real, time, offMs, hear } = node();
   for (const aheadMs of [-3000, -100, -2000, hourMs]) time.hearAgreed(real.wallNow() + aheadMs);
   expect(time.agreedMs()).toBe(real.wallNow() - 100);
@@ -133,7 +133,7 @@ test.each([
   { aheadMs: -hourMs, isTold: true, isUsed: true },
   { aheadMs: hourMs, isTold: true, isUsed: true },
   { aheadMs: hourMs, isTold: false, isUsed: true },
-])("the delay of a vote doesn't stay in the time: %j", ({ aheadMs, isTold, isUsed }) => {
+])("a delayed vote doesn't skew the time permanently: %j", ({ aheadMs, isTold, isUsed }) => {
   const { real, time, offMs, hear } = node(aheadMs);
   if (isTold) time.hearAgreed(real.wallNow() - 2300);
   hear("b", -2300);
@@ -153,7 +153,7 @@ test.each([
   expect(offMs()).toBe(0);
 });
 
-test("a voter doesn't change a time that the leader has told", () => {
+test("a voter's report doesn't override the time from the leader", () => {
   const { real, time } = node();
   time.hearAgreed(real.wallNow());
   time.hearLeader(real.wallNow());
@@ -198,7 +198,7 @@ test("a follower has the leader's time, and believes a correction to that time a
   expect(time.ownMs()).toBe(real.wallNow());
 });
 
-test.each(["alone", "leader", "follower"])("a sleep counts at once (%s)", (role) => {
+test.each(["alone", "leader", "follower"])("time asleep counts at once (%s)", (role) => {
   const { real, state, time, offMs, hear } = node();
   state.isLeader = role !== "follower";
   const hearOthers = (): void => {
@@ -220,7 +220,7 @@ test("a clock that is wrong after a sleep counts only as far as the machine has 
   expect([offMs(), offMs(60_000)]).toEqual([hourMs, hourMs]);
 });
 
-test("a jump of the uptime alone changes nothing, and excuses no later jump", () => {
+test("a jump of the uptime alone changes nothing, and doesn't justify a later clock jump", () => {
   const { state, offMs } = node();
   state.sleptMs = hourMs;
   expect(offMs(60_000)).toBe(0);

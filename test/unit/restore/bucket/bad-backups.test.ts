@@ -1,5 +1,5 @@
 /**
- * Restores and checks of a backup with bad objects or two histories, or with few rights.
+ * Restores and checks of a backup with bad objects or two histories, or with few permissions.
  */
 import { describe, expect, test } from "vitest";
 

@@ -1,4 +1,4 @@
-/** Which gRPC calls each right allows if the nodes have an access file. */
+/** Which gRPC calls each permission allows if the nodes have an access file. */
 import { readFileSync } from "node:fs";
 
 import { credentials, makeGenericClientConstructor, status } from "@grpc/grpc-js";

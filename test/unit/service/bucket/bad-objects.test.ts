@@ -1,4 +1,7 @@
-/** Objects that fail in other ways than by being lost, and what the leader then calls whole. */
+/**
+ * Objects that fail in other ways than by being lost, and whether the leader then reports the
+ * backup as complete.
+ */
 import { expect, test } from "vitest";
 
 import { BusyStore } from "../../../../src/storage/bucket/bucket.js";

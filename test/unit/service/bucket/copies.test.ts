@@ -1,4 +1,7 @@
-/** Markers, and the way back after a copy has run (docs/reference/bucket.md). */
+/**
+ * How markers reveal that a copy of the cluster has written to its bucket, and how the cluster
+ * recovers (docs/reference/bucket.md).
+ */
 import { expect, test } from "vitest";
 
 import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";

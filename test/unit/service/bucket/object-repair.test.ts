@@ -1,4 +1,4 @@
-/** How a leader finds damage in its bucket, heals it, and says what it can't heal. */
+/** How a leader finds damage in its bucket, repairs it, and says what it can't repair. */
 import { expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";

@@ -1,4 +1,4 @@
-/** A cluster with a bucket on the days when clocks, operators and disks go wrong. */
+/** A cluster with a bucket under clock faults, operator mistakes and disk faults. */
 import { describe, expect, test } from "vitest";
 
 import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.js";

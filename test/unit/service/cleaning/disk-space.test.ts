@@ -1,4 +1,4 @@
-/** The room that compaction and erasure take, and what happens on a disk that lacks it. */
+/** The space that compaction and erasure take, and what happens on a disk that lacks it. */
 import { expect, test } from "vitest";
 
 import { bytesIn } from "../../../../src/storage/commit-log/segment.js";

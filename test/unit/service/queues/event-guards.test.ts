@@ -1,4 +1,4 @@
-/** The events of a queue with limited rights, a wrong clock, and an older backup command. */
+/** The events of a queue with limited permissions, a wrong clock, and an older backup command. */
 import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";

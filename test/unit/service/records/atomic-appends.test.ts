@@ -1,4 +1,4 @@
-/** Atomic appends in a simulated cluster: conflicts, repeats, rights and formats. */
+/** Atomic appends in a simulated cluster: conflicts, duplicates, permissions and formats. */
 import { expect, test, vi } from "vitest";
 
 import type { AtomicRequest, RequestPart } from "../../../../src/common/api/atomic.js";

@@ -1,4 +1,4 @@
-/** The leader knows which keys are under way, without reading a large append in one turn. */
+/** The leader knows which keys are in flight, without reading a large append in one turn. */
 import { expect, test, vi } from "vitest";
 
 import { WorkBudget } from "../../../../src/common/work-budget.js";

@@ -1,4 +1,4 @@
-/** How reads move from the places for local records to those for the bucket. */
+/** How a read swaps its permit for local records for a permit to read from the bucket. */
 import { expect, test } from "vitest";
 
 import { Semaphore } from "../../../../src/common/semaphore.js";

@@ -1,4 +1,4 @@
-/** Repeats and backups of a simulated node whose log has been compacted. */
+/** Duplicate appends and backups of a simulated node whose log has been compacted. */
 import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";

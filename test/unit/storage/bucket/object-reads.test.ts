@@ -79,7 +79,7 @@ test("reads of one MiB share a request, and get copies", async () => {
   expect(await read(1, object.length - 10)).toHaveLength(10);
 });
 
-test("a reader in order gets four ranges of 4 MiB ahead, at once in the next segment", async () => {
+test("a sequential read prefetches four 4 MiB ranges, and does so at once in the next segment", async () => {
   const { read, asked, gotBytes } = start();
   for (let at = 0; at <= mebibyte; at += chunk) await read(1, at, chunk, 0);
   expect(asked.map(({ bytes }) => bytes / mebibyte)).toEqual([1, 1, 4, 4, 4, 4]);
@@ -94,7 +94,7 @@ test.each([
   [10, 50],
   [10, 3000],
   [100, 50],
-])("%i readers that pause for %i ms download little twice", async (count, pauseMs) => {
+])("%i readers that pause for %i ms download few bytes twice", async (count, pauseMs) => {
   const { read, pass, gotBytes, bucket, clock } = start();
   bucket.verdict = () => ({ delayMs: 30 });
   const bytes = count === 100 ? 3 * mebibyte : object.length;
@@ -165,7 +165,7 @@ test.each([
   await read(1, 0);
 });
 
-test("requests that hang lose their places, even if readers keep coming", async () => {
+test("requests that hang release their permits, even if readers keep coming", async () => {
   const { read, bucket, pass } = start();
   bucket.verdict = (nth) => (nth < 32 ? "hang" : "ok");
   const wave = () => Array.from({ length: 32 }, (_, nth) => watch(read(nth, 0)));

@@ -1,4 +1,4 @@
-/** Whose an object is, what protects its bytes, and what a new cluster takes over. */
+/** Which cluster wrote an object, how checksums protect it, and what a new cluster inherits. */
 import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
@@ -52,7 +52,7 @@ test("a checksum covers the name and all bytes", () => {
   expect(() => contentsOf("a", Buffer.alloc(0))).toThrow(DamageError);
 });
 
-test("a removal tries every key, and names all that were kept", async () => {
+test("a removal tries every key, and names all that it couldn't delete", async () => {
   const keys = Array.from({ length: 2001 }, (_, at) => String(at));
   const remove = async (some: readonly string[]) => {
     throw new KeptObjects(new BucketError("refused", "locked"), some);
@@ -111,7 +111,7 @@ test.each([{ baseOffset: 1 }, { endOffset: 2 }])(
   },
 );
 
-test("a new cluster takes over only evicted objects, and all places that may have them", () => {
+test("a new cluster inherits only evicted objects, and all locations that may hold them", () => {
   const local = { ...ref, stored: { name: "a" } } as StoredRef;
   const evicted = { ...local, isEvicted: true } as const;
   const state = {

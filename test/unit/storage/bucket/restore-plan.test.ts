@@ -5,7 +5,7 @@ import { baseName, journalName } from "../../../../src/storage/bucket/objects.js
 import { Inventory, planRestore } from "../../../../src/storage/bucket/restore-plan.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 
-test("a plan knows how far each whole base leads, and each entry that is missing", () => {
+test("a plan lists the last entry reachable from each complete base, and all missing entries", () => {
   for (let seed = 0; seed < 500; seed += 1) {
     const random = new SeededRandom(seed);
     const ranges = Array.from({ length: random.integer(0, 5) }, () => random.integer(1, 10)).map(

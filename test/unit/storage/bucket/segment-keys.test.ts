@@ -54,7 +54,7 @@ function notesOf(...parts: ((string | undefined)[] | number)[]) {
   return { bytes, expected, read };
 }
 
-test("notes give back keys and holes from any offset, and take two bytes beside a key", async () => {
+test("keys and holes can be read from any offset, and each key has two bytes of overhead", async () => {
   const many = Array.from({ length: 10_000 }, (_, at) => `key-${10_000 + at}`);
   const odd = ["", undefined, "x".repeat(64), "x".repeat(60_000), undefined];
   const { bytes, expected, read } = notesOf(3, odd, 4_000_000_000, many, 2, [undefined]);

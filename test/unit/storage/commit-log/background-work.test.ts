@@ -55,7 +55,7 @@ test.each([
   new DamageError("a", 0, "bad"),
   new DiskError("io", "read", "a"),
   new ProglogError("unavailable", "Busy."),
-])("a build of pieces leaves fault %# to the reads", async (error) => {
+])("building a piece table ignores fault %#, and leaves it for reads to report", async (error) => {
   await expect(new PieceBuilds().run(async () => Promise.reject(error))).resolves.toBeUndefined();
 });
 

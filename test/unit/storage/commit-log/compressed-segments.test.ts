@@ -134,7 +134,7 @@ test.each([0, 9, 30, -1])("a start finds a compressed file that is cut at %i", a
   await expect(openCommitLog(disk.fork("kill"), state)).rejects.toThrow(DamageError);
 });
 
-test("a full disk leaves the plain file, and no draft", async () => {
+test("a full disk leaves the plain file, and no temporary file", async () => {
   const { disk, log, first } = await filled();
   const names = await disk.list("log");
   disk.onCall = ({ operation }) => (operation === "write" ? "full" : "ok");
@@ -159,7 +159,7 @@ test("after the loss of a checkpoint, appends go on in a segment that was compre
   expect(await again.findDamage(0)).toBeUndefined();
 });
 
-test("the same holds for a named log", async () => {
+test("after the loss of a checkpoint, appends continue in a named log's compressed segment", async () => {
   const node = await named.open();
   node.logs.create(1);
   named.add(node, 1, "a");

@@ -61,7 +61,7 @@ describe.each([0, 1])("log %i", (log) => {
     return { node, logs, evicted: logs.at(log).evicted, first, second, objects, forgotten, remote };
   }
 
-  test("takes an object only for the sealed segment and the former object that it names", async () => {
+  test("accepts an object only if it names a sealed segment and that segment's current object", async () => {
     const { node, logs, first, second } = await offloaded();
     logs.evict(first, "at0");
     const stored = { ...second.stored, name: "new" };
@@ -158,7 +158,7 @@ describe.each([0, 1])("log %i", (log) => {
     expect(await logs.at(log).offsetAt(5)).toBe(1);
   });
 
-  test("keeps an object that arrives during a replacement, which an eviction ends", async () => {
+  test("a file replacement keeps an object stored meanwhile, and fails after an eviction", async () => {
     const { node, logs, first, second } = await offloaded();
     const stored = { ...second.stored, name: "new" };
     await pack(
@@ -198,7 +198,7 @@ describe.each([0, 1])("log %i", (log) => {
     ]);
   });
 
-  test("gives up an object only with the last of its records", async () => {
+  test("retires an object only when its last record is gone", async () => {
     const { logs } = await offloaded();
     logs.trim(log, 3);
     expect(logs.takeRetired()).toEqual(["at0"]);

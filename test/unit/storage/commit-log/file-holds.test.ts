@@ -79,7 +79,7 @@ describe.each([0, 1])("in log %i", (log) => {
     expect(await files()).toBe(needed);
   });
 
-  test("a lack of room ends a hold only if that frees something", async () => {
+  test("low disk space breaks a hold only if that frees files", async () => {
     const { removal, after, files } = await changed();
     removal.hold("backup");
     await removal.retry(true);

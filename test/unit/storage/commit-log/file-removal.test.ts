@@ -6,7 +6,7 @@ import { add, checkpointOf, closeAll, open } from "./commit-logs-fixture.js";
 
 afterEach(closeAll);
 
-test("a checkpoint from before a log's creation doesn't give up its files", async () => {
+test("a checkpoint from before a log's creation doesn't allow deleting its files", async () => {
   const node = await open();
   const { logs, disk } = node;
   const before = checkpointOf(node);

@@ -6,7 +6,7 @@ import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { manualClock, quickDisk } from "../simulated.js";
 import { add, smallLog } from "./commit-log-fixture.js";
 
-test.each([0, 1])("log %i counts on peers that came after it was opened", async (log) => {
+test.each([0, 1])("log %i relies on peers that joined after it was opened", async (log) => {
   const [disk, options] = [quickDisk(), { ...smallLog, isRepairable: false }];
   const events: string[] = [];
   const logs = await CommitLogs.open(disk, manualClock(), emptyCheckpoint, options, () =>

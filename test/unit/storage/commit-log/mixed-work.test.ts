@@ -1,4 +1,4 @@
-/** Appends, trims, rewrites, rests and checkpoints of one log that meet each other. */
+/** Interleaved appends, trims, rewrites, idle periods and checkpoints of one log. */
 import { afterEach, describe, expect, test } from "vitest";
 
 import { randomInteger } from "../../../../src/common/random.js";
@@ -26,7 +26,7 @@ afterEach(closeAll);
 
 describe.each([0, 1])("log %i", (log) => {
   test.each([1, 2, 3, 4])(
-    "agrees with a list, and opens at its last checkpoint: %i",
+    "agrees with a model, and opens at its last checkpoint: %i",
     async (seed) => {
       const random = randomFrom(seed);
       const pick = (count: number): number => randomInteger(random, count);
@@ -184,7 +184,7 @@ describe.each([0, 1])("log %i", (log) => {
   });
 });
 
-test("a rewrite takes the place of what a crash has left of it", async () => {
+test("a rewrite overwrites the file that a crashed attempt has left", async () => {
   const node = await paired(1);
   const id = { log: 1, baseOffset: 0, generation: 1 };
   const plan = await planned(node, id);

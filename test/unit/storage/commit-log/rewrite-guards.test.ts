@@ -1,4 +1,4 @@
-/** A rewrite keeps its survivors, and nothing brings back what it has removed. */
+/** A rewrite keeps the remaining records, and nothing brings back what it has removed. */
 import { crc32 } from "node:zlib";
 
 import { afterEach, describe, expect, test } from "vitest";
@@ -91,7 +91,7 @@ describe.each([0, 1])("in log %i", (log) => {
     ["checksum", false],
     ["checksum", true],
   ] as const)(
-    "a result with other %s stops a node that can't be repaired, remains: %s",
+    "a mismatch in the result's %s stops a node that can't be repaired, salvage: %s",
     async (field, isKept) => {
       const { node, logs, plan } = await ready({
         isRepairable: isKept,
@@ -128,7 +128,7 @@ describe.each([0, 1])("in log %i", (log) => {
     [0, [], [3]],
     [1, [], [2]],
     [0, [1, 1], []],
-  ])("damage in frame %i with the runs %j leaves the remains %j", async (frame, runs, kept) => {
+  ])("damage in frame %i with the runs %j salvages the offsets %j", async (frame, runs, kept) => {
     const { node, logs, old } = await ready({ isRepairable: true, keepsRemains: () => true });
     const plan = await planned(node, id, runs);
     node.disk.corrupt(segmentPath(old), frame * stride + 100, 1);
@@ -142,7 +142,7 @@ describe.each([0, 1])("in log %i", (log) => {
     expect(node.damaged).toEqual([id]);
   });
 
-  test("remains that are longer than the planned segment stay readable", async () => {
+  test("a salvaged segment that is longer than planned stays readable", async () => {
     const { node, logs, old, plan } = await ready({ isRepairable: true, keepsRemains: () => true });
     node.disk.corrupt(segmentPath(old), 100, 1);
     logs.rewrite(log, { ...plan, result: { ...plan.result, bytes: 80 } });

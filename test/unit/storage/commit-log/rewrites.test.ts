@@ -49,7 +49,7 @@ function batchesOf(frames: readonly Buffer[]): RecordBatch[] {
   });
 }
 
-describe("frames of survivors", () => {
+describe("compacted frames", () => {
   test.each([1, 2, 3, 4, 5])(
     "keep exactly the chosen records, through three rewrites: %i",
     (seed) => {
@@ -166,7 +166,7 @@ describe.each([0, 1])("a rewrite in log %i", (log) => {
     (await disk.list(logDirectory(log))).filter((name) => !name.endsWith(".index"));
 
   test.each(["lose-unsynced", "keep-some", "tear"] as const)(
-    "loses no survivor in a crash at any disk call: %s",
+    "loses no remaining record in a crash at any disk call: %s",
     async (mode) => {
       const rewrite = await plan();
       /** The entries after the first checkpoint. */

@@ -125,7 +125,7 @@ test.each([{ checksum: 1 }, { endOffset: 8 }])(
   },
 );
 
-test("a salvage takes only frames in the order of time, and within its stretch", () => {
+test("a salvage accepts only frames that are in timestamp order and within its range", () => {
   expect(keysIn(ref, around(frameAt(5, { timestampMs: 4 })))).toEqual([4, 5, 6]);
   expect(keysIn(ref, around(frameAt(5, { timestampMs: 3 })))).toEqual([4, 6]);
   expect(keysIn(ref, intact, wholeOf(ref, ref.bytes - 8))).toEqual([4, 5]);

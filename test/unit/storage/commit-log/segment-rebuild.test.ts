@@ -289,7 +289,7 @@ describe("replacing a sealed segment", () => {
     await again.log.close();
   });
 
-  test("leaves no draft if the writer fails or the log is closed", async () => {
+  test("leaves no temporary file if the writer fails or the log is closed", async () => {
     const { disk, log, ref, whole } = await damaged();
     const broken = log.replaceSegment(ref, async (draft, signal) => {
       await writerOf(ref, whole)(draft, signal);

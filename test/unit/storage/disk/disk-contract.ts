@@ -300,7 +300,7 @@ function contractOfNames(create: Create, contents: Contents, disk: () => Disk): 
     expect(await faultOf(disk().open("d"))).toBe("io");
   });
 
-  test("replaces a small file in one step, even if an earlier try left a draft", async () => {
+  test("replaces a small file in one step, even if an earlier try left a temporary file", async () => {
     await replaceFile(disk(), "a", Buffer.from("one"));
     await create("a.tmp", "half");
     await replaceFile(disk(), "a", Buffer.from("two"));

@@ -5,7 +5,7 @@ import { readWholeFile, removeIfThere, replaceFile } from "../../../../src/stora
 import { countingOpenFiles, quickDisk } from "../simulated.js";
 import { faultOf } from "./disk-contract.js";
 
-test("a file in a directory is replaced durably, even if an earlier try left a draft", async () => {
+test("a file in a directory is replaced durably, even if an earlier try left a temporary file", async () => {
   const disk = quickDisk();
   await disk.makeDirectory("a/b");
   for (const directory of ["", "a"]) await disk.syncDirectory(directory);

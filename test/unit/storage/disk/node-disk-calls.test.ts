@@ -65,7 +65,7 @@ function shortenWrites(bytesMax: number): void {
 test.each([
   ["inside the file", 1, "0abcdefgh9"],
   ["that grows the file", 6, "012345abcdefgh"],
-])("a short write %s continues at the right place", async (_name, position, text) => {
+])("a short write %s continues at the right position", async (_name, position, text) => {
   for (const bytesMax of [1, 2, 3, 4, 7]) {
     await writeAll(file, 0, Buffer.from("0123456789"));
     shortenWrites(bytesMax);

@@ -124,7 +124,7 @@ describe("a NodeDisk", () => {
     await (await disk.lock()).release();
   }, 30_000);
 
-  test("keeps its lock if this process tries to lock the same place again", async () => {
+  test("keeps its lock if this process tries to lock the same directory again", async () => {
     const lock = await disk.lock();
     await symlink(root, join(directory, "other-name"));
     expect(await faultOf(new NodeDisk(root).lock())).toBe("locked");

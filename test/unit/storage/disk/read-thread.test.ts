@@ -1,4 +1,4 @@
-/** Small reads share trips to a thread, and go back to the pool if that doesn't work. */
+/** Small reads go to a thread in batches, and go back to the pool if that doesn't work. */
 import { EventEmitter } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -60,7 +60,7 @@ test("the pool reads on if no thread can start", () => {
   expect(start).toHaveBeenCalledOnce();
 });
 
-test("the reads of a turn share a trip, and an idle thread keeps no process alive", () => {
+test("the reads of a turn share a batch, and an idle thread keeps no process alive", () => {
   const { thread, answer, ends } = underWay();
   answer(2);
   answer(1);
@@ -69,7 +69,7 @@ test("the reads of a turn share a trip, and an idle thread keeps no process aliv
   expect(thread.unref).toHaveBeenCalledTimes(3);
 });
 
-test("a slow disk gets its reads side by side again", () => {
+test("reads go back to the thread pool if the disk is slow", () => {
   const { answer, ends, take, turn } = underWay();
   answer(1);
   expect(ends).toEqual([1, "pool", "pool"]);

@@ -181,7 +181,7 @@ describe("a run", () => {
     await run.close();
   });
 
-  test("has a mark that depends on the last record and on its time, and on nothing else", () => {
+  test("has a fingerprint that depends on the last record and on its time, and on nothing else", () => {
     const mark = markOf(batchOf(0, ["a", "b"]));
     expect(markOf(batchOf(1, ["b"]))).toBe(mark);
     expect(markOf(batchOf(0, ["a", "c"]))).not.toBe(mark);

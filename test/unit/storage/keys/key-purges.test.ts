@@ -258,7 +258,7 @@ test.each([1, 3])(
   },
 );
 
-test("damaged notes are reported once, and the records are read instead", async () => {
+test("damaged segment keys are reported once, and the records are read instead", async () => {
   const log = Object.assign(new Log("abcd"), { evictedTo: 4 });
   log.duringRead = (bytes) => bytes?.fill(0, 0, 4);
   await written(log);

@@ -1,4 +1,4 @@
-/** Searches in one run, at every border of its pages and sections. */
+/** Searches in one run, at every boundary of its pages and sections. */
 import { crc32 } from "node:zlib";
 
 import { expect, onTestFinished, test } from "vitest";
@@ -21,7 +21,7 @@ async function runOf(parts: readonly KeyRow[][]): Promise<KeyRun> {
   return run;
 }
 
-test("a search finds what a list has, and shows whether there are more rows", async () => {
+test("a search agrees with a plain list, and shows whether there are more rows", async () => {
   // Each row has its own page, and a section has 26 of them.
   const keyAt = (offset: number): string => String(Math.floor(offset / 39)).repeat(64);
   const rows = Array.from({ length: 90 }, (_, offset) => ({ key: keyAt(offset), offset }));

@@ -1,4 +1,6 @@
-/** An index never misses a key, whatever width its stored runs and the bucket's notes have. */
+/**
+ * An index never misses a key, whatever width its stored runs and the bucket's segment keys have.
+ */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
@@ -67,7 +69,7 @@ describe.each(Object.entries(widths))("a %s index", (_name, width) => {
   });
 
   test.each(Object.entries(widths))(
-    "with %s notes downloads only what it must",
+    "with %s segment keys downloads only what it must",
     async (_, stored) => {
       for (const keys of [mixed.slice(0, 4), mixed]) {
         const log = evictedLog(keys, stored);
@@ -78,7 +80,7 @@ describe.each(Object.entries(widths))("a %s index", (_name, width) => {
   );
 });
 
-test("notes with thousands of the widest keys are complete", async () => {
+test("thousands of the widest keys are all found without reading evicted records", async () => {
   const log = evictedLog(widest, wideKeys);
   await expectAll(await open(log, wideKeys), widest);
   expect(log.read).not.toHaveBeenCalled();
@@ -92,7 +94,7 @@ test("the widest keys count twice in memory, and a run keeps at most one in 400 
   expect(top.sections.length).toBeLessThan(widest.length / 400);
 });
 
-test("a narrow index doesn't use wide notes whose long keys are all whole", async () => {
+test("a narrow index doesn't use wide segment keys, even if none of them is shortened", async () => {
   const keys = mixed.filter(({ length }) => length <= 254);
   await expectAll(await open(evictedLog(keys, wideKeys), narrowKeys), keys);
 });

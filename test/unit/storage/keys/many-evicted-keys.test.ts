@@ -12,7 +12,7 @@ import { sharedParts } from "./index-parts.js";
 
 const blockRows = 4096;
 
-test("a full index waits for the disk in the middle of long notes, and loses no key", async () => {
+test("a full index waits for the disk while it loads many evicted keys, and loses none", async () => {
   const keys = Array.from({ length: 2 * blockRows + 1 }, (_, at) => String(at));
   const notes = new SegmentKeysBuilder(narrowKeys);
   for (const [offset, key] of keys.entries()) {

@@ -1,4 +1,4 @@
-/** What a Raft log carries over to its next file and its next start, at the exact borders. */
+/** What a Raft log carries over to its next file and its next start, at the exact boundaries. */
 import { expect, onTestFinished, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
@@ -97,7 +97,7 @@ test.each([frameKinds.format, frameKinds.settings])(
   },
 );
 
-test("a torn tail of one frame's gap stays gone when a new frame fills the gap", async () => {
+test("frames after a torn frame don't come back when a new frame fills the gap", async () => {
   const disk = quickDisk();
   const { log } = await opened(disk);
   await append(log, { frames: [large(1), large(2)] });
@@ -154,7 +154,7 @@ test.each([false, true])(
   },
 );
 
-test("each wipe leaves behind all entries before it, also those that wait", async () => {
+test("each wipe removes all earlier entries, even those that aren't written yet", async () => {
   const disk = quickDisk();
   const { log } = await opened(disk);
   await append(log, { frames: [large(1), large(2)] });
@@ -227,7 +227,7 @@ test("a start needs every file up to the newest, and each under its own name", a
 });
 
 test.each(["full", "io"] as const)(
-  "a next file that fails with %s frees its room or stops the log",
+  "a next file that fails with %s frees its space or stops the log",
   async (fault) => {
     const disk = quickDisk();
     const { log, failures } = await opened(disk);

@@ -379,7 +379,7 @@ describe("the start of a Raft log", () => {
     await (await openLog(disk, { reachesFile: 5 })).log.close();
   });
 
-  test("discards a draft of any size that a crash has left", async () => {
+  test("discards a temporary file of any size that a crash has left", async () => {
     const disk = await fiveFiles();
     await (await disk.create(`raft/${tempFileName}`)).close();
     await overwrite(disk, `raft/${tempFileName}`, 0, Buffer.alloc(3 * fileBytes, 1));

@@ -1,4 +1,4 @@
-/** How long a late call goes on while its connection moves. */
+/** How far a call's deadline is extended while its connection keeps transferring data. */
 import { expect, test } from "vitest";
 
 import { watchLateCall } from "../../../../src/wire/link/deadline-extension.js";

@@ -1,4 +1,4 @@
-/** What a caller makes of a proxy's limits and of its own answers, over real HTTP/2. */
+/** How a caller handles a proxy's stream limits and error responses, over real HTTP/2. */
 import { once } from "node:events";
 import { constants, createServer } from "node:http2";
 import type { ServerHttp2Stream } from "node:http2";

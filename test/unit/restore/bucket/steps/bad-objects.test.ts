@@ -1,4 +1,4 @@
-/** Restores and checks that meet several faults at once, or objects in other places. */
+/** Restores and checks that meet several faults at once, or objects in other locations. */
 import { expect, test } from "vitest";
 
 import { present } from "../../../../../src/common/assert.js";

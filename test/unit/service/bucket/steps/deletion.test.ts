@@ -1,4 +1,4 @@
-/** What a sweep and an expiry give up, at the exact entries and times at which that changes. */
+/** What a sweep and an expiry delete, at the exact entries and times at which that changes. */
 import { describe, expect, test, vi } from "vitest";
 
 import { BackupRetention } from "../../../../../src/service/bucket/backup-retention.js";

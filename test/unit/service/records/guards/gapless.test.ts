@@ -1,4 +1,7 @@
-/** Which records of a batch of Kafka count as stored, go aside, or are appended under its name. */
+/**
+ * Which records of a Kafka batch count as duplicates, and which are appended under its own producer
+ * or a synthetic one.
+ */
 import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../../../src/common/errors.js";

@@ -1,4 +1,4 @@
-/** A read never passes for whole if a trim, a purge or a rewrite has taken records from it. */
+/** A read never counts as complete if a trim, a purge or a rewrite has removed records from it. */
 import { describe, expect, test, vi } from "vitest";
 
 import { holeOf } from "../../../../../src/common/holes.js";
