@@ -49,7 +49,9 @@ import type { SeriesAppends } from "./records/series-appends.js";
 import type { Schedules } from "./schedules/schedules.js";
 import type { Tickets } from "./tickets.js";
 
-/** What a server knows about a call besides its request. The caller has the necessary right. */
+/**
+ * What a server knows about a call besides its request. The caller's permission has been checked.
+ */
 export interface Context extends Pick<ReadOptions, "beforeCold"> {
   /** The logs that the caller may use. */
   readonly scope: LogScope;
@@ -175,9 +177,9 @@ const handlers: Handlers<NodeServices> = {
     return topics.find(log);
   },
   listGroups: async ({ groups }, request, { scope }) =>
-    groups.list(request, sightOf(request, scope)),
+    groups.list(request, visibleLogsOf(request, scope)),
   findGroup: async ({ groups }, request, { scope }) =>
-    groups.find(request.name, sightOf(request, scope)),
+    groups.find(request.name, visibleLogsOf(request, scope)),
   resetGroup: async ({ groupResets }, request, { signal }) => groupResets.reset(request, signal),
   findCursor: async ({ cursors }, { log, name, logId }) => cursors.find(log, name, logId),
   async listCursors({ cursors, catchUp }, { log, logId }) {
@@ -259,11 +261,14 @@ function visibleTo({ within }: Listing, scope: LogScope): (log: string) => boole
   return (log) => scope.has(log) && within?.some((pattern) => matchesLog(log, pattern)) !== false;
 }
 
-function sightOf(request: Listing, scope: LogScope): VisibleLogs {
+function visibleLogsOf(request: Listing, scope: LogScope): VisibleLogs {
   return { has: visibleTo(request, scope), isWhole: scope.isWhole && request.within === undefined };
 }
 
-/** The request as it is passed on. The next server doesn't know the original caller's logs. */
+/**
+ * Prepares a request for forwarding. A listing gets the caller's log patterns, because the next
+ * server doesn't know them.
+ */
 export function forwardedRequest<N extends Name>(name: N, request: In<N>, scope: LogScope): In<N> {
   const { isListing = false } = operations[name];
   return isListing && !scope.isWhole ? { ...request, within: scope.patterns } : request;

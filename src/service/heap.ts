@@ -1,11 +1,11 @@
 /**
- * A binary heap whose items can become outdated. Such items aren't searched for and removed. They
- * are dropped when they come first, or when the heap has doubled in size.
+ * A binary min-heap with lazy deletion. Outdated items aren't removed immediately. They are dropped
+ * when they reach the top, or when the heap has doubled in size.
  */
 export class Heap<Item> {
   #items: Item[] = [];
   /** The size at which outdated items are dropped. */
-  #tidyAt = 64;
+  #pruneAt = 64;
   readonly #rank: (item: Item) => number;
   readonly #isCurrent: (item: Item) => boolean;
 
@@ -16,17 +16,17 @@ export class Heap<Item> {
   }
 
   push(item: Item): void {
-    // A very large heap would take too long to tidy at once, unless most of it is outdated.
-    if (this.#items.length >= this.#tidyAt && this.#seemsOutdated()) {
+    // Rebuilding a very large heap takes too long, unless most of its items are outdated.
+    if (this.#items.length >= this.#pruneAt && this.#seemsOutdated()) {
       const current = this.#items.filter(this.#isCurrent);
       this.#items = [];
       for (const kept of current) this.#add(kept);
     }
-    if (this.#items.length >= this.#tidyAt) this.#tidyAt = 2 * this.#items.length;
+    if (this.#items.length >= this.#pruneAt) this.#pruneAt = 2 * this.#items.length;
     this.#add(item);
   }
 
-  /** Judges by a sample. */
+  /** Estimates from a sample whether most items are outdated. */
   #seemsOutdated(): boolean {
     const step = Math.floor(this.#items.length / 32);
     const sample = Array.from({ length: 32 }, (_, at) => this.#items[at * step] as Item);

@@ -47,7 +47,7 @@ export function recordsOf(
       throw unknownLog("This id belongs to a log with a different name.");
   }
   if (!scope.isWhole) {
-    // The caller's word isn't enough, because a leader of release 0.2.0 doesn't compare the name.
+    // Don't trust the name in the request, because a leader of release 0.2.0 doesn't check it.
     if (known === undefined) throw unknownLog("This node doesn't know the log.");
     // The error has only the number, because the caller must not learn the names of other logs.
     if (!scope.has(known)) throw scope.denied(`may not use the log with the id ${String(log)}`);

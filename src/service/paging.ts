@@ -1,6 +1,6 @@
 /**
- * Cuts pages out of lists. A page starts after a name, so an item that comes or goes between two
- * requests doesn't shift the others.
+ * Keyset pagination for lists. A page starts after a name, so adding or deleting an item between
+ * two requests doesn't shift the others.
  */
 import type { Listing } from "../common/api/operations.js";
 

@@ -31,18 +31,18 @@ export interface PeerRequestOptions {
 export interface PeerCalls {
   identify(rpcAddr: string): Promise<NodeIdentity>;
   form(rpcAddr: string, request: FormRequest): Promise<FormAnswer>;
-  /** @param terms `isOwn`: the node asks for itself, not on behalf of another node. */
+  /** @param options `isOwn`: the node asks for itself, not on behalf of another node. */
   join(
     rpcAddr: string,
     request: JoinRequest,
-    terms?: { readonly isOwn: boolean },
+    options?: { readonly isOwn: boolean },
   ): Promise<JoinReceipt>;
   /** Runs an operation at that node. */
   call<N extends Name>(
     rpcAddr: string,
     name: N,
     request: In<N>,
-    terms?: PeerRequestOptions,
+    options?: PeerRequestOptions,
   ): Promise<Out<N>>;
   /**
    * Relays an append to the leader. Appends that wait for more copies than the commit needs share

@@ -24,15 +24,15 @@ import { bindings } from "../wire/bindings.js";
 import { noLeaderError } from "./leader.js";
 
 /** Beyond this, the subjects that were changed longest ago are forgotten. */
-const linesMax = 10_000;
-/** Beyond this, the oldest answers are forgotten, and their repeats count as first tries. */
+const subjectsMax = 10_000;
+/** Beyond this, the oldest cached answers are dropped, and their retries count as first tries. */
 const answersMax = 1000;
 
-/** The changes of one subject. */
+/** The queue of changes to one subject, which is the resource that they modify. */
 interface ChangeQueue {
   /** The highest ticket that was accepted. */
   newest: number;
-  /** Stands for the change that had this ticket. */
+  /** Identifies the change that had this ticket (see `changeOf`). */
   change: string;
   /** Resolves when that change may start. */
   start: Promise<unknown>;
@@ -54,7 +54,7 @@ interface TermTickets {
   floor: number;
   /** By the hash of the subject, least recently changed first. */
   readonly lines: Map<string, ChangeQueue>;
-  /** The changes that were made or are under way, by ticket and change, oldest first. */
+  /** The results of completed and in-flight changes, by ticket and change, oldest first. */
   readonly answers: Map<string, Promise<unknown>>;
 }
 
@@ -68,23 +68,23 @@ interface TicketedChange<N extends Name> {
 
 export class Tickets {
   readonly #replica: Replica;
-  #book: TermTickets | undefined;
+  #termTickets: TermTickets | undefined;
 
   constructor(replica: Replica) {
     this.#replica = replica;
   }
 
   /**
-   * Returns a new ticket. A leader that was replaced needn't notice, because its tickets are good
-   * for nothing.
+   * Issues a ticket. Leadership needn't be confirmed first, because a deposed leader's tickets
+   * can't change anything.
    *
-   * @param log The ticket also notes where this log ends, if it exists.
+   * @param log If this log exists, the ticket also records its end offset.
    * @throws ProglogError `no-leader`, `no-quorum`
    */
   take(log?: string): string {
-    const book = this.#currentBook();
-    book.issued += 1;
-    const ticket = `${book.prefix}${book.issued}`;
+    const tickets = this.#currentTickets();
+    tickets.issued += 1;
+    const ticket = `${tickets.prefix}${tickets.issued}`;
     if (log === undefined) return ticket;
     const { logs, hasAppliedInTerm } = this.#replica;
     const { logTable } = this.#replica.state;
@@ -95,7 +95,7 @@ export class Tickets {
     return id === undefined ? ticket : `${ticket}_${id}_${logs.boundsOf(id).endOffset}`;
   }
 
-  /** Where the request's log ended when its ticket was taken; Infinity if that isn't noted. */
+  /** The log's end offset as recorded in the request's ticket; Infinity if it isn't recorded. */
   endOffsetOf({ log, ticket = "" }: In<"changeJobs">): number {
     const [, id, endOffset] = /_(\d+)_(\d+)$/.exec(ticket) ?? [];
     return Number(id) === this.#replica.state.logTable.find(log) ? Number(endOffset) : Infinity;
@@ -107,72 +107,74 @@ export class Tickets {
    * @throws ProglogError `ticket-outdated`; what `run` throws.
    */
   async inOrder<N extends Name>(
-    asked: TicketedChange<N>,
+    call: TicketedChange<N>,
     run: () => Promise<Out<N>>,
   ): Promise<Out<N>> {
-    const { name, request, signal } = asked;
+    const { name, request, signal } = call;
     const subject = subjectOf(name, request);
     const given = ticketOf(request);
     // Without a leader, the service checks the request, and then says why there is no leader.
     if (subject === undefined || (given === undefined && !this.#replica.isLeader)) return run();
-    const book = this.#currentBook();
+    const tickets = this.#currentTickets();
     const ticket = given ?? this.take();
     const change = changeOf(name, request);
     const key = `${ticket} ${change}`;
     // The key includes the operation, so the answer has its type.
-    const first = book.answers.get(key) as Promise<Out<N>> | undefined;
+    const first = tickets.answers.get(key) as Promise<Out<N>> | undefined;
     if (first !== undefined) return first;
-    const line = accept(book, { subject, change }, numberOf(book, ticket));
-    const answer = inLine(line, change, async () => this.#make({ book, line, signal }, run));
-    if (given !== undefined) remember(book, key, answer);
+    const queue = accept(tickets, { subject, change }, numberOf(tickets, ticket));
+    const answer = enqueue(queue, change, async () =>
+      this.#make({ book: tickets, line: queue, signal }, run),
+    );
+    if (given !== undefined) remember(tickets, key, answer);
     return answer;
   }
 
-  /** Makes a change whose turn has come. */
+  /** Runs a change that has reached the front of its queue. */
   async #make<T>(
     {
-      book,
-      line,
+      book: tickets,
+      line: queue,
       signal,
     }: { book: TermTickets; line: ChangeQueue; signal: AbortSignal | undefined },
     run: () => Promise<T>,
   ): Promise<T> {
     const replica = this.#replica;
-    if (this.#currentBook() !== book) throw refusalError("leadership-lost");
+    if (this.#currentTickets() !== tickets) throw refusalError("leadership-lost");
     if (signal?.aborted === true)
       throw new ProglogError("unavailable", "The caller has disconnected.");
-    if (replica.appliedIndex < line.unsureIndex) {
+    if (replica.appliedIndex < queue.unsureIndex) {
       throw new ProglogError("unavailable", "An earlier change isn't committed yet. Retry.");
     }
     try {
       return await run();
     } catch (error) {
       const isUnsure = ProglogError.from(error).outcome === "unknown";
-      if (isUnsure) line.unsureIndex = replica.status().lastIndex;
+      if (isUnsure) queue.unsureIndex = replica.status().lastIndex;
       throw error;
     }
   }
 
   /** @throws ProglogError unless this node leads. */
-  #currentBook(): TermTickets {
+  #currentTickets(): TermTickets {
     const { isLeader, term } = this.#replica;
     const { clusterId } = this.#replica.state;
     if (!isLeader) throw noLeaderError(this.#replica);
     const prefix = `${clusterId}.${term}.`;
-    if (this.#book?.prefix !== prefix) {
-      this.#book = { prefix, issued: 0, floor: 0, lines: new Map(), answers: new Map() };
+    if (this.#termTickets?.prefix !== prefix) {
+      this.#termTickets = { prefix, issued: 0, floor: 0, lines: new Map(), answers: new Map() };
     }
-    return this.#book;
+    return this.#termTickets;
   }
 }
 
-/** Is the same for all tries of a change, even if they come over different protocols. */
+/** A fingerprint that all tries of a change share, even across protocols. */
 function changeOf<N extends Name>(name: N, request: In<N>): string {
   const message = bindings[name].encodeRequest({ ...request, ticket: undefined });
   return `${name} ${hash("sha256", message, "base64")}`;
 }
 
-/** @throws ProglogError `ticket-outdated` if the ticket isn't one of this book. */
+/** @throws ProglogError `ticket-outdated` unless this leader issued the ticket in this term. */
 function numberOf({ prefix, issued }: TermTickets, ticket: string): number {
   const number = ticket.startsWith(prefix) ? Number.parseInt(ticket.slice(prefix.length), 10) : NaN;
   if (number <= issued) return number;
@@ -181,32 +183,32 @@ function numberOf({ prefix, issued }: TermTickets, ticket: string): number {
 
 /** Notes the newest ticket of a subject. @throws ProglogError `ticket-outdated` */
 function accept(
-  book: TermTickets,
+  tickets: TermTickets,
   { subject, change }: { subject: string; change: string },
   number: number,
 ): ChangeQueue {
   const key = hash("sha256", subject, "base64");
-  const line = book.lines.get(key) ?? newLine(book.floor);
+  const queue = tickets.lines.get(key) ?? newQueue(tickets.floor);
   // A change that has failed may be tried again with its ticket.
-  const isInOrder = number > line.newest || (number === line.newest && change === line.change);
+  const isInOrder = number > queue.newest || (number === queue.newest && change === queue.change);
   if (!isInOrder) throw outdated();
-  line.newest = number;
-  book.lines.delete(key);
-  if (book.lines.size >= linesMax) forgetOldest(book);
-  book.lines.set(key, line);
-  return line;
+  queue.newest = number;
+  tickets.lines.delete(key);
+  if (tickets.lines.size >= subjectsMax) forgetOldest(tickets);
+  tickets.lines.set(key, queue);
+  return queue;
 }
 
-function newLine(newest: number): ChangeQueue {
+function newQueue(newest: number): ChangeQueue {
   const now = Promise.resolve();
   return { newest, change: "", start: now, end: now, openCount: 0, unsureIndex: 0 };
 }
 
-function forgetOldest(book: TermTickets): void {
-  for (const [key, line] of book.lines) {
-    if (line.openCount > 0) continue;
-    book.floor = Math.max(book.floor, line.newest);
-    book.lines.delete(key);
+function forgetOldest(tickets: TermTickets): void {
+  for (const [key, queue] of tickets.lines) {
+    if (queue.openCount > 0) continue;
+    tickets.floor = Math.max(tickets.floor, queue.newest);
+    tickets.lines.delete(key);
     return;
   }
 }
@@ -215,15 +217,15 @@ function forgetOldest(book: TermTickets): void {
  * Runs a change after the earlier ones. Equal changes in a row can't undo each other, so they run
  * together. Otherwise, workers that all create the same queue would wait for each other.
  */
-async function inLine<T>(line: ChangeQueue, change: string, make: () => Promise<T>): Promise<T> {
-  if (change !== line.change) [line.change, line.start] = [change, line.end];
-  const made = line.start.then(make);
-  line.openCount += 1;
-  line.end = Promise.allSettled([line.end, made]).then(() => (line.openCount -= 1));
+async function enqueue<T>(queue: ChangeQueue, change: string, make: () => Promise<T>): Promise<T> {
+  if (change !== queue.change) [queue.change, queue.start] = [change, queue.end];
+  const made = queue.start.then(make);
+  queue.openCount += 1;
+  queue.end = Promise.allSettled([queue.end, made]).then(() => (queue.openCount -= 1));
   return made;
 }
 
-/** Keeps the answer for a repeat, unless the change fails. */
+/** Caches the answer for retries, unless the change fails. */
 function remember({ answers }: TermTickets, key: string, answer: Promise<unknown>): void {
   answers.set(key, answer);
   answer.catch(() => answers.delete(key));

@@ -1,8 +1,8 @@
 /**
- * Decides how far back the backup goes, from the `--backup-keep-ms` of all voters (ADR-0060).
+ * Decides the backup's retention period from the `--backup-keep-ms` of all voters (ADR-0060).
  *
- * The highest value counts, and a higher one counts at once. A lower one counts a day after all
- * voters have it, or when an operator says so.
+ * The highest value wins, and an increase applies immediately. A decrease applies a day after all
+ * voters have it, or when an operator confirms it.
  */
 import { ProglogError } from "../../common/errors.js";
 import { basePeriodMs } from "./bases.js";
@@ -27,9 +27,12 @@ export class BackupRetention {
     if (keepMs === undefined) return undefined;
     const facts = { keepMs, voters: this.#voters };
     if (!lowering) return facts;
-    const isOdd = lowering.keepMs > 0 && lowering.keepMs < plausibleMsMin;
+    const isImplausible = lowering.keepMs > 0 && lowering.keepMs < plausibleMsMin;
     const leftMs = Math.max(0, lowering.sinceMs + limits.loweringMs - replica.nowMs());
-    return { ...facts, lowering: { keepMs: lowering.keepMs, leftMs: isOdd ? Infinity : leftMs } };
+    return {
+      ...facts,
+      lowering: { keepMs: lowering.keepMs, leftMs: isImplausible ? Infinity : leftMs },
+    };
   }
 
   /** True once the voters were asked in this term. Until then, nothing expires. */
@@ -37,12 +40,12 @@ export class BackupRetention {
     return this.#voters.length > 0;
   }
 
-  /** Notes a value, if the cluster has none yet. */
+  /** Records an initial retention period, if the cluster has none yet. */
   async start(): Promise<void> {
     await this.#parts.notes.update(({ keepMs = this.#formerMs() }) => ({ keepMs }));
   }
 
-  /** Release 0.4.0 didn't note its value, but the bases show if it was higher than this node's. */
+  /** Release 0.4.0 didn't record its retention, but the bases show if it exceeded this node's. */
   #formerMs(): number {
     const { ownKeepMs: keepMs, limits } = this.#parts;
     const times = stateOf(this.#parts).bases.map(({ atMs }) => atMs);
@@ -52,7 +55,7 @@ export class BackupRetention {
     return fits && (keepMs >= plausibleMsMin || times.length > 1) ? keepMs : spanMs + limits.baseMs;
   }
 
-  /** Takes the values that the voters have now. */
+  /** Updates the retention period from the values that the voters have just reported. */
   async hear(voters: RetentionFacts["voters"]): Promise<void> {
     const { notes, replica } = this.#parts;
     const wantedMs = Math.max(...voters.map(({ keepMs }) => keepMs ?? 0));

@@ -25,7 +25,7 @@ export interface BasesParts extends TermParts {
 interface RetentionPolicy {
   readonly limits: BucketLimits;
   readonly keepMs: number;
-  /** True if an operator has asked for the expiry, which then goes by the clock alone. */
+  /** True if an operator requested the expiry. It then doesn't guard against clock jumps. */
   readonly trustsClock?: boolean;
 }
 
@@ -34,7 +34,7 @@ export function basePeriodMs({ limits, keepMs }: RetentionPolicy): number {
   return Math.min(limits.baseMs, Math.max(keepMs, limits.lookMs));
 }
 
-/** True if a backup is kept, but no base leads up to the newest entries. */
+/** True if a backup is kept, but the newest entries can't be restored from any base. */
 export function lacksBase(parts: TermParts): boolean {
   const { journal, bases = [] } = parts.replica.state.bucket.state ?? {};
   const { gapIndex = 0, replacedIndex = 0 } = parts.notes.now;
@@ -43,42 +43,44 @@ export function lacksBase(parts: TermParts): boolean {
 }
 
 /**
- * The oldest base that is needed to go back by `keepMs`.
+ * The oldest base that is needed to restore to `keepMs` ago.
  *
- * More than two periods without a base mean a long stop or a wrong clock. Such a leap counts only
- * as much as the time that has passed after it, and as two periods at most.
+ * A gap of more than two base periods means long downtime or a clock jump. Such a gap adds to a
+ * base's age only as much as the time that has passed since the gap, and at most two periods.
  */
 export function oldestNeeded(
-  keep: RetentionPolicy,
+  policy: RetentionPolicy,
   bases: readonly BaseRow[],
   nowMs: number,
 ): BaseRow | undefined {
-  // A base from the future has no age, and no base is older than the one before it.
+  // Ignore bases dated in the future, and make the remaining timestamps monotonic.
   let latestMs = -Infinity;
   const dated = bases
     .filter(({ atMs }) => atMs <= nowMs)
     .map((base) => ({ base, atMs: (latestMs = Math.max(latestMs, base.atMs)) }));
-  const stepMsMax = keep.trustsClock === true ? Infinity : 2 * basePeriodMs(keep);
+  const stepMsMax = policy.trustsClock === true ? Infinity : 2 * basePeriodMs(policy);
   let [ageMs, laterMs] = [0, nowMs];
   for (const { base, atMs } of dated.toReversed()) {
     ageMs += laterMs - atMs <= stepMsMax ? laterMs - atMs : Math.min(ageMs, stepMsMax);
-    if (ageMs >= keep.keepMs) return base;
+    if (ageMs >= policy.keepMs) return base;
     laterMs = atMs;
   }
   return bases[0];
 }
 
-/** The oldest needed base, if it would have expired by the clock alone. */
+/** The oldest needed base, if only the guard against clock jumps keeps it from expiring. */
 export function keptAfterClockJump(
-  keep: RetentionPolicy,
+  policy: RetentionPolicy,
   bases: readonly BaseRow[],
   nowMs: number,
 ): BaseRow | undefined {
-  const oldest = oldestNeeded(keep, bases, nowMs);
-  return oldest === oldestNeeded({ ...keep, trustsClock: true }, bases, nowMs) ? undefined : oldest;
+  const oldest = oldestNeeded(policy, bases, nowMs);
+  return oldest === oldestNeeded({ ...policy, trustsClock: true }, bases, nowMs)
+    ? undefined
+    : oldest;
 }
 
-/** Seals the large newest segments, so that they get objects, and the next bases stay small. */
+/** Seals large active segments, so that they are uploaded separately and bases stay small. */
 export async function sealLarge({ replica, limits, signal }: TermParts): Promise<void> {
   const { logs } = replica;
   signal.throwIfAborted();
@@ -117,7 +119,7 @@ export async function takeBase(parts: BasesParts): Promise<void> {
   }
 }
 
-/** @returns Its size. */
+/** @returns The size of the base in bytes. */
 async function writeBase(parts: BasesParts, base: BaseRow, state: Checkpoint): Promise<number> {
   const { replica, access, random, limits, signal } = parts;
   const put = async (part: number | "end", contents: readonly Buffer[]): Promise<void> => {

@@ -1,6 +1,6 @@
 /**
- * A node's way to its cluster's objects. It knows them by name, gives each call a time limit, and
- * remembers which kinds of calls fail.
+ * A node's client for the cluster's bucket. It adds the key prefix and timeouts, and tracks which
+ * kinds of requests are failing.
  *
  * Invariant: whatever is written or removed is below the cluster's own id.
  * Asserted in `#keyOf`. Tested in `test/unit/service/bucket/known-store-failures.test.ts`: "a
@@ -43,8 +43,8 @@ type Action = "put" | "get" | "list" | "copy" | "remove";
 interface Request {
   readonly action: Action;
   /**
-   * For calls that only a leader makes: what they are for. Only a success with the same purpose
-   * ends a failure, because a store may take small objects, and refuse large ones.
+   * Set for requests that only a leader makes. Only a success with the same purpose clears a
+   * failure, because a store may accept small objects and reject large ones.
    */
   readonly purpose?: string | undefined;
   readonly bytes?: number;
@@ -61,18 +61,18 @@ interface Failure {
 
 /** A transfer that is slower than this counts as stuck. */
 const bytesPerMsMin = 256;
-/** If a caller gives up after this long, the bucket is at fault. */
-const patienceMs = 4000;
+/** A read that its caller aborts after at least this long counts as a failure of the bucket. */
+const slowReadMs = 4000;
 const neighborsMax = 10;
 const pageTriesMax = 6;
 
 export class BucketClient {
   readonly #parts: BucketClientParts;
-  /** The kinds of calls whose last one has failed. The newest failure is last. */
+  /** The kinds of requests whose last try failed. The newest failure is last. */
   readonly #failures = new Map<string, Failure>();
   /** Always the same, so that probes don't pile up if they can't be deleted. */
   readonly #probeName: string;
-  /** True once the bucket has taken an object. */
+  /** True once an upload has succeeded. */
   hasWritten = false;
 
   constructor(parts: BucketClientParts) {
@@ -91,7 +91,7 @@ export class BucketClient {
     return fault && { fault, message, forMs: this.#parts.clock.now() - sinceMs };
   }
 
-  /** True if a call that a probe makes has failed, and nobody has tried it again for this long. */
+  /** True if a kind of request that a probe covers has failed, and wasn't retried for `ms`. */
   hasFailureOlderThan(ms: number): boolean {
     const nowMs = this.#parts.clock.now();
     return [...this.#failures.values()].some(
@@ -125,17 +125,17 @@ export class BucketClient {
     );
   }
 
-  /** The names in a folder such as `journal/`, rising. */
+  /** Lists the names in a folder such as `journal/`, in ascending order. */
   async *names(folder: string, signal: AbortSignal): AsyncGenerator<string, void> {
     for await (const { name } of this.objects(folder, signal)) yield name;
   }
 
-  /** True if the name of any object starts like this. */
+  /** True if any object's name has this prefix. */
   async hasAny(start: string, signal: AbortSignal, clusterId?: string): Promise<boolean> {
     return (await this.objects(start, signal, { clusterId }).next()).done !== true;
   }
 
-  /** The objects whose names start like this, by rising name. */
+  /** Lists the objects with this prefix, in ascending order of name. */
   async *objects(
     start: string,
     signal: AbortSignal,
@@ -148,7 +148,7 @@ export class BucketClient {
     }
   }
 
-  /** Repeats a request that has failed, because a long listing would otherwise never end. */
+  /** Fetches one page with retries. Without them, a long listing might never complete. */
   readonly #page: Bucket["list"] = async (request, signal) => {
     const { clock, limits } = this.#parts;
     const endMs = clock.now() + 2 * limits.requestMs;
@@ -158,8 +158,8 @@ export class BucketClient {
           bucket.list(request, limit),
         );
       } catch (error) {
-        const mayPass = error instanceof BucketError && error.fault === "unavailable";
-        if (!mayPass || count === pageTriesMax || clock.now() >= endMs) throw error;
+        const isTransient = error instanceof BucketError && error.fault === "unavailable";
+        if (!isTransient || count === pageTriesMax || clock.now() >= endMs) throw error;
       }
       await sleep(clock, Math.ceil((limits.lookMs / 20) * 2 ** count), signal);
     }
@@ -184,7 +184,7 @@ export class BucketClient {
     const startMs = this.#parts.clock.now();
     await removeAll({ remove }, keys, signal).catch((error: unknown) => {
       if (!(error instanceof KeptObjects)) throw error;
-      // A later request may have succeeded.
+      // Record the failure again, because a later successful request may have cleared it.
       this.#failed({ action: "remove", purpose, signal }, error, startMs);
       throw new KeptObjects(
         error,
@@ -207,7 +207,11 @@ export class BucketClient {
     return ids;
   }
 
-  /** Tries each kind of call. A failure to delete shows only in `failure`. @throws BucketError */
+  /**
+   * Tests put, get, list and delete. A failed delete shows only in `failure`.
+   *
+   * @throws BucketError
+   */
   async probe(signal: AbortSignal): Promise<void> {
     const name = this.#probeName;
     await this.put(name, withChecksum(name, []), signal);
@@ -226,14 +230,20 @@ export class BucketClient {
     return isRefused && [...this.#failures.keys()].every(isDeletion);
   }
 
-  /** Forgets the failures of a leader's work that is done. @param start Of their purposes. */
+  /**
+   * Clears the failures of leader work that is now done.
+   *
+   * @param start A prefix of their purposes.
+   */
   forget(start: "segments" | "bases" | "journal" | "markers" | "deletion" | "copy"): void {
     for (const [kind, { purpose }] of this.#failures) {
       if (purpose?.startsWith(start) === true) this.#succeeded(kind);
     }
   }
 
-  /** After a term, nothing repeats the leader's calls. The next probe ends their failures. */
+  /**
+   * Lets the next probe clear the leader's failures, because nothing retries them after the term.
+   */
   endTerm(): void {
     for (const [kind, failure] of [...this.#failures]) {
       if (failure.purpose === undefined) continue;
@@ -254,12 +264,12 @@ export class BucketClient {
     const { action, purpose, bytes = 0, signal } = request;
     signal.throwIfAborted();
     const startMs = clock.now();
-    const silence = (): BucketError => {
+    const noAnswerError = (): BucketError => {
       const seconds = Math.round((clock.now() - startMs) / 1000);
       return new BucketError("unavailable", `The bucket didn't answer in ${seconds} s.`);
     };
     const timeoutMs = Math.ceil(limits.requestMs + bytes / bytesPerMsMin);
-    const limit = { clock, timeoutMs, timeoutError: silence, signal };
+    const limit = { clock, timeoutMs, timeoutError: noAnswerError, signal };
     try {
       const result = await withTimeout(limit, async (end) => call(bucket, end));
       this.#succeeded(purpose ?? action);
@@ -267,8 +277,8 @@ export class BucketClient {
     } catch (error) {
       if (isNotFound(error)) this.#succeeded(purpose ?? action);
       else if (error instanceof BucketError) this.#failed(request, error, startMs);
-      else if (action === "get" && clock.now() - startMs >= patienceMs) {
-        this.#failed(request, silence(), startMs);
+      else if (action === "get" && clock.now() - startMs >= slowReadMs) {
+        this.#failed(request, noAnswerError(), startMs);
       }
       throw error;
     }

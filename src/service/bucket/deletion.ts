@@ -1,6 +1,6 @@
 /**
- * Deletes the objects that nothing needs, for one term of a leader. Every deletion is part of a
- * sweep, which lists all objects first, and deletes nothing if a second history wrote any of them.
+ * Garbage-collects the bucket, for one term of a leader. Every deletion is part of a sweep, which
+ * lists all objects first, and deletes nothing if a copy of this cluster wrote any of them.
  *
  * Invariant: an object is deleted only if a committed state shows that no later state, no kept base
  * and no journal after such a base can need it. So a deposed leader's late deletion does no harm.
@@ -26,29 +26,29 @@ export interface DeletionParts extends BucketScanParts {
   readonly journal: BucketScanParts["journal"] & Pick<Journal, "end">;
   /** When this node started, by its monotonic clock. */
   readonly startedMs: number;
-  /** Gets each listing, before anything is deleted. */
+  /** Called with the result of each scan, before anything is deleted. */
   readonly onSurvey: (found: BucketScan) => Promise<void>;
 }
 
-/** Retired objects are deleted together, this many times in `retiredMs`. */
-const waveCount = 10;
+/** Retired objects are deleted in batches, up to this many times per `retiredMs`. */
+const batchCount = 10;
 const entryNamesMax = 1000;
 /** After this many failed deletions in a row, the next try waits for `retiredMs`. */
 const quickTriesMax = 5;
 
 export class Deletion {
-  /** The last entry before the newest sweep of this term that has ended. */
+  /** The applied index at the start of this term's last completed sweep. */
   sweptIndex = 0;
-  /** The lost object because of which the last `expire` has kept bases that are too old. */
+  /** The lost object that made the last `expire` keep bases beyond their retention. */
   heldBy: string | undefined;
   readonly #parts: DeletionParts;
   readonly #dates: Deadlines;
-  #waveMs = -Infinity;
-  /** When the last sweep of this term has ended, or was refused. */
+  #batchMs = -Infinity;
+  /** When this term's last sweep ended or was refused. */
   #sweptMs = -Infinity;
-  /** A term starts with a sweep, because its leader may have another store than the one before. */
+  /** Each term starts with a sweep, because the previous leader may have used a different store. */
   #isSweepDue = true;
-  /** What the last sweep has left to do. With `all`, another one wouldn't help soon. */
+  /** What the last sweep couldn't delete. After `all`, an early retry wouldn't help. */
   #left: "nothing" | "orphans" | "all" = "nothing";
   /** The highest `cleanIndex` that a sweep of this term has tried to reach. */
   #triedIndex = 0;
@@ -76,33 +76,35 @@ export class Deletion {
       this.sweptIndex = found.index;
       this.#failedCount = 0;
     } catch (error) {
-      // Each try makes entries, and so adds objects that can't be deleted either.
+      // Retries are limited, because each one appends entries, and so adds more objects that can't
+      // be deleted.
       if (!(error instanceof BucketError)) throw error;
       this.#failedCount += 1;
       if (error.fault !== "refused" && this.#failedCount < quickTriesMax) throw error;
       this.#left = "all";
     }
-    // The repair of lost objects follows this entry (damage/kept-files.ts).
+    // This entry triggers the repair of lost objects (damage/kept-files.ts).
     if (this.#left === "all") await change(this.#parts, { type: "swept", cleanIndex: 0 });
     this.#isSweepDue = false;
     this.#sweptMs = this.#parts.clock.now();
-    this.#waveMs = this.#sweptMs;
+    this.#batchMs = this.#sweptMs;
   }
 
   #isTime(): boolean {
     const { replica, notes, clock, limits } = this.#parts;
     const { missing = [], damaged = [], strangers } = notes.now;
-    const isAmiss = this.#left !== "nothing" || missing.length + damaged.length > 0 || !!strangers;
-    if (isAmiss && clock.now() - this.#sweptMs >= limits.retiredMs) return true;
+    const hasProblem =
+      this.#left !== "nothing" || missing.length + damaged.length > 0 || !!strangers;
+    if (hasProblem && clock.now() - this.#sweptMs >= limits.retiredMs) return true;
     if (this.#left === "all") return false;
     const { sweptMs = -Infinity } = stateOf(this.#parts);
     if (Math.abs(replica.nowMs() - sweptMs) >= limits.sweepMs) return true;
-    if (clock.now() - this.#waveMs < limits.retiredMs / waveCount) return false;
-    this.#waveMs = clock.now();
+    if (clock.now() - this.#batchMs < limits.retiredMs / batchCount) return false;
+    this.#batchMs = clock.now();
     return this.#dueRetired().length + this.#dueVersions().length > 0 || this.#helpsErasure();
   }
 
-  /** Gives up the bases that are too old. The next sweep deletes them. */
+  /** Expires the bases that are too old. The next sweep deletes their objects. */
   async expire({ trustsClock }: { readonly trustsClock: boolean }): Promise<void> {
     const { replica, notes, limits, onSurvey } = this.#parts;
     const { bases, journal } = stateOf(this.#parts);
@@ -110,7 +112,7 @@ export class Deletion {
     const oldest = oldestNeeded({ limits, keepMs, trustsClock }, bases, replica.nowMs());
     const isEnding = keepMs === 0 && journal !== undefined;
     const isDue = isEnding || oldest !== bases[0];
-    // If the newest base is lost, a gap follows it, and the one before it stays.
+    // If the newest base is lost, a gap is recorded just after it. Keep the previous base then.
     const isAlone = !isEnding && oldest === bases.at(-1);
     const firstKept = () =>
       isAlone && notes.now.gapIndex === (oldest?.index ?? 0) + 1 ? bases.at(-2) : oldest;
@@ -119,7 +121,7 @@ export class Deletion {
       return isDue && this.heldBy === undefined && (isEnding || firstKept() !== bases[0]);
     };
     if (!canExpire()) return;
-    // The entry can't be undone, so a loss must be known before it.
+    // Expiry can't be undone, so scan for lost objects first.
     if (isAlone || this.#backsUpEvicted()) await onSurvey(await scanBucket(this.#parts));
     if (!canExpire()) return;
     this.#isSweepDue = true;
@@ -149,7 +151,7 @@ export class Deletion {
   #dueVersions(): string[] {
     const { replica, notes, limits } = this.#parts;
     const state = stateOf(this.#parts);
-    // If a deletion fails, the next leader must know the object as a leftover of its own history.
+    // If a deletion fails, the next leader must recognize the object as this cluster's orphan.
     if (!notes.isCommittedWriter) return [];
     const [floor, beforeMs] = [floorOf(state), replica.nowMs() - limits.retiredMs];
     const rows = [...replica.state.bucket.retired.values()].filter(
@@ -160,7 +162,7 @@ export class Deletion {
     return interimVersions(replica, rows, bases);
   }
 
-  /** The most that a sweep could make of `cleanIndex` now. */
+  /** The highest `cleanIndex` that a sweep could record now. */
   #reachableIndex(deleted?: ReadonlySet<string>): number {
     const { replica, journal } = this.#parts;
     const state = stateOf(this.#parts);
@@ -171,7 +173,10 @@ export class Deletion {
     return state.journal === undefined ? index : Math.min(index, journal.index);
   }
 
-  /** A wipe follows the last step of each erasure, so later entries don't matter to any. */
+  /**
+   * True if a sweep would advance an erasure. A wipe follows the last step of each erasure, so
+   * entries after the last wipe don't matter.
+   */
   #helpsErasure(): boolean {
     const { cleaning } = this.#parts.replica.state;
     if (cleaning.unfinishedCount === 0) return false;
@@ -187,17 +192,17 @@ export class Deletion {
   ): Promise<"nothing" | "orphans"> {
     const { access, clock, startedMs, limits, signal } = this.#parts;
     const sweep = { floor: floorOf(stateOf(this.#parts)), due: new Set(due) };
-    const fates: Record<OrphanStatus, string[]> = { spare: [], early: [], unknown: [], due: [] };
+    const byStatus: Record<OrphanStatus, string[]> = { spare: [], early: [], unknown: [], due: [] };
     for (const one of backup.leftovers)
-      fates[await orphanStatusOf(this.#parts, one, sweep)].push(one.name);
-    // Without a retired twin, no row says since when the segment is gone. A copy has removed it
-    // after its start.
+      byStatus[await orphanStatusOf(this.#parts, one, sweep)].push(one.name);
+    // Without a retired duplicate, nothing records when an orphan's segment was removed. If this
+    // cluster is a copy, it removed the segment after it started, so count from this node's start.
     const isYoung = clock.now() - startedMs < limits.retiredMs;
     const single = new Set(
       backup.leftovers.flatMap(({ name, twins }) => (twins.length === 0 ? name : [])),
     );
-    const orphans = fates.due.filter((name) => !isYoung || !single.has(name));
-    // Their rows go first, because a missing object above the floor would count as a loss.
+    const orphans = byStatus.due.filter((name) => !isYoung || !single.has(name));
+    // Drop their rows first, because a missing object above the floor would count as lost.
     const versions = this.#dueVersions();
     await this.#forget(versions);
     const refusal = await access
@@ -205,9 +210,9 @@ export class Deletion {
       .then(() => access.forget("deletion"), asKept);
     const kept = new Set(refusal?.keys);
     await this.#forget(due.filter((name) => !kept.has(name)));
-    const isClean = orphans.length === fates.due.length && fates.unknown.length === 0;
+    const isClean = orphans.length === byStatus.due.length && byStatus.unknown.length === 0;
     const cleanIndex = [
-      ...[...fates.early, ...backup.unused].map((name) => markOf(name)?.index ?? 0),
+      ...[...byStatus.early, ...backup.unused].map((name) => markOf(name)?.index ?? 0),
       ...Array.from(kept, (name) => this.#cleanIndexWith(name)),
     ].reduce((least, index) => Math.min(least, index), reachable);
     const swept = {
@@ -237,7 +242,10 @@ export class Deletion {
     return retired === undefined ? (journalRangeOf(name)?.first ?? 0) : retired.index - 1;
   }
 
-  /** No erasure reaches the objects of a former cluster, or of one that was restored from this. */
+  /**
+   * Records the other clusters in the bucket. Erasures don't apply to the objects of a former
+   * cluster, or of one that was restored from this one.
+   */
   async #noteNeighbors(): Promise<void> {
     const { replica, access, notes, signal } = this.#parts;
     const hasErased = replica.logs

@@ -20,7 +20,7 @@ import { RoundRobin } from "./round-robin.js";
 export interface EvictedFilesParts {
   readonly replica: Pick<Replica, "logs" | "checkpoint">;
   readonly disk: Pick<Disk, "list">;
-  /** Reads a little of an object. */
+  /** Reads a small range of an object, to prove that this node can access it. */
   readonly touch: (ref: StoredRef) => Promise<unknown>;
 }
 
@@ -28,9 +28,9 @@ export class EvictedFiles {
   readonly #parts: EvictedFilesParts;
   /** For each log, an offset below which no evicted segment has a file. */
   readonly #doneBelow = new Map<number, number>();
-  /** Only for the logs in which a file has failed. */
-  readonly #turns = new Map<number, RoundRobin<StoredRef>>();
-  /** The counters of the logs when nothing was left to do. */
+  /** The retry order of each log in which a file couldn't be deleted. */
+  readonly #retryOrders = new Map<number, RoundRobin<StoredRef>>();
+  /** The logs' counters as of the last run that left nothing to do. */
   #seen = { evictedCount: -1, replacedCount: 0 };
 
   constructor(parts: EvictedFilesParts) {
@@ -51,7 +51,7 @@ export class EvictedFiles {
       const doneBelow = Math.max(logs.boundsOf(log).startOffset, this.#doneBelow.get(log) ?? 0);
       if (offset > doneBelow) due.set(log, offset);
     }
-    for (const log of this.#turns.keys()) if (!due.has(log)) this.#turns.delete(log);
+    for (const log of this.#retryOrders.keys()) if (!due.has(log)) this.#retryOrders.delete(log);
     const checkpoint = due.size > 0 ? await this.#parts.replica.checkpoint(true) : undefined;
     const faults: unknown[] = [];
     for (const [log, offset] of due) {
@@ -73,8 +73,9 @@ export class EvictedFiles {
         held.add(ref);
       }
     }
-    const turns = this.#turns.get(log) ?? new RoundRobin<StoredRef>(({ stored }) => stored.name);
-    const { error } = await turns.round([...held], async (ref) => {
+    const retryOrder =
+      this.#retryOrders.get(log) ?? new RoundRobin<StoredRef>(({ stored }) => stored.name);
+    const { error } = await retryOrder.round([...held], async (ref) => {
       try {
         if (logs.holds(ref)) await touch(ref);
       } catch (cause) {
@@ -87,7 +88,7 @@ export class EvictedFiles {
       if (logs.has(log)) await logs.at(log).evicted.removeFiles(ref);
     });
     if (error !== undefined) {
-      this.#turns.set(log, turns);
+      this.#retryOrders.set(log, retryOrder);
       throw error;
     }
     if (!logs.has(log) || offset <= logs.boundsOf(log).startOffset) return;

@@ -1,6 +1,6 @@
 /**
- * What metrics and findings say about a node's bucket. The node knows all of it without a request,
- * so asking never waits.
+ * The bucket's status, as metrics and findings report it. It comes from the node's memory, so
+ * reading it never waits for the bucket.
  */
 import type { BucketFault } from "../../storage/bucket/bucket.js";
 import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
@@ -8,9 +8,9 @@ import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
 export interface RetentionFacts {
   /** How far back the cluster keeps its backup. */
   readonly keepMs: number;
-  /** Each voter's `--backup-keep-ms`, if it has told it. */
+  /** Each voter's `--backup-keep-ms`, if the voter has reported it. */
   readonly voters: readonly { readonly name: string; readonly keepMs: number | undefined }[];
-  /** A lower value of all voters. `leftMs` is Infinity if only an operator can apply it. */
+  /** A pending decrease. `leftMs` is Infinity if only an operator can apply it. */
   readonly lowering?: { readonly keepMs: number; readonly leftMs: number };
 }
 
@@ -22,17 +22,17 @@ export interface CheckFacts {
   readonly hasLastCopy: boolean;
   /** True if an object that the newest base needs is lost, until there is a new base. */
   readonly isBroken: boolean;
-  /** Some times before this one can't be restored, although they should be kept. */
+  /** Some points in time before this one can't be restored, although they haven't expired. */
   readonly gapBeforeMs: number | undefined;
   readonly strangers: NonNullable<BucketNotes["strangers"]> | undefined;
-  /** Once a key was erased: other clusters at the same address. */
+  /** The other clusters at the same address. They are looked up only once a key was erased. */
   readonly neighbors: readonly string[];
-  /** When the last full read-back that has ended began, and the last entry at that time. */
+  /** The start time of the last completed read-back, and the applied index at that time. */
   readonly readBack: BucketNotes["read"];
-  /** When the last one began after which the newest state could be restored. */
+  /** The start time of the last read-back that found the newest state restorable. */
   readonly wholeMs: number | undefined;
   readonly keep: RetentionFacts | undefined;
-  /** The time of the oldest base, if only a possible leap of the clock keeps it. */
+  /** The time of the oldest base, if it's kept only because the clock may have jumped. */
   readonly heldFromMs?: number | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface BucketFacts {
   /** Only while requests of this node fail: the last error, and how long ago the first one was. */
   readonly failure:
     { readonly fault: BucketFault; readonly message: string; readonly forMs: number } | undefined;
-  /** Why the leader's last round of uploads and deletions has failed, if the bucket didn't. */
+  /** Why the leader's last round of uploads and deletions failed, unless the bucket caused it. */
   readonly error: string | undefined;
   /** True if the bucket has entries that this cluster lacks. */
   readonly isForked: boolean;

@@ -1,10 +1,10 @@
 /**
- * The objects that this node's readers couldn't read, until the leader asks for them. The leader
- * then reads each one itself, so a fault of this node doesn't count as damage in the bucket.
+ * Collects the objects that this node failed to read, until the leader polls for them. The leader
+ * then verifies each one itself, so a fault of this node doesn't count as damage in the bucket.
  */
 import type { ByteRange } from "../../storage/bucket/bucket.js";
 
-/** Further objects are noted when they are read again. */
+/** Objects beyond this limit are ignored until a later read of them fails. */
 const namesMax = 64;
 
 export class FailedReads {

@@ -1,6 +1,6 @@
 /**
- * Reports the objects that this history didn't write, or can't prove to have written. The leader's
- * log names them for an operator, who alone may delete them.
+ * Reports the objects that this cluster didn't write, or can't prove that it wrote. The leader logs
+ * their names, because only an operator may delete them.
  */
 import { basePartOf, journalRangeOf } from "../../storage/bucket/objects.js";
 import type { BucketScan } from "./scan.js";
@@ -10,9 +10,11 @@ const loggedMax = 1000;
 const examplesMax = 3;
 
 export class ForeignObjects {
-  /** This term's last listing: the last entry before it, and its end by the monotonic clock. */
+  /** This term's last scan: the applied index at its start, and the monotonic time of its end. */
   listed = { index: 0, atMs: -Infinity };
-  /** How far another history's journal and bases reach. Only a later base is safe from them. */
+  /**
+   * The highest index in foreign journal objects and bases. Only a later base is safe from them.
+   */
   foreignIndex = 0;
   readonly #parts: TermParts;
   #logged = new Set<string>();

@@ -7,7 +7,7 @@ import { storedSegments } from "./scan.js";
 import { change, stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
 
-/** The leader's other work gets its turn after this many copies. */
+/** The maximum number of copies per round, so that the leader's other work isn't starved. */
 const roundCountMax = 32;
 
 export class InheritedObjects {
@@ -20,9 +20,10 @@ export class InheritedObjects {
   }
 
   /**
-   * The recorded address never changes, so a mistyped one would cut the evicted segments off.
+   * Checks the bucket's address before it's recorded. It can't be changed later, so a typo would
+   * make the evicted segments unreachable.
    *
-   * @throws Error if this node's bucket has nothing of the clusters that had them.
+   * @throws Error if this node's bucket has no objects of the clusters that stored those segments.
    */
   async checkAddress(): Promise<void> {
     const { replica, access, signal } = this.#parts;
@@ -41,13 +42,13 @@ export class InheritedObjects {
   async round(): Promise<boolean> {
     const { sources } = stateOf(this.#parts);
     if (sources === undefined) return false;
-    const left = (this.#left ??= await this.#lacking());
+    const left = (this.#left ??= await this.#listMissing());
     const needed = this.#needed();
     for (const name of [...left].slice(0, roundCountMax)) {
       left.delete(name);
       if (!needed.has(name)) continue;
       await this.#copy(name, sources).catch((error: unknown) => {
-        // It goes to the end, because a store may be unable to copy a damaged object.
+        // Retry it last, because a store may never be able to copy a damaged object.
         left.add(name);
         throw error;
       });
@@ -67,7 +68,7 @@ export class InheritedObjects {
     ]);
   }
 
-  async #lacking(): Promise<Set<string>> {
+  async #listMissing(): Promise<Set<string>> {
     const { access, signal } = this.#parts;
     const left = this.#needed();
     for await (const name of access.names("segments/", signal)) left.delete(name);

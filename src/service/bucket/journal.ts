@@ -31,7 +31,7 @@ import { readRange } from "./verify-object.js";
 
 export interface JournalParts extends TermParts {
   readonly intervalMs: number;
-  /** Aborts only when the term ends. A node that stops still acknowledges appends for a moment. */
+  /** Aborts only when the term ends. A stopping node still acknowledges appends for a moment. */
   readonly leading: AbortSignal;
 }
 
@@ -39,11 +39,11 @@ const forkText = "The bucket has entries written by a copy of this cluster.";
 const readBytes = 1024 * 1024;
 /** A leader that is behind puts this many times `journalBytes` into an object. */
 const catchUpFactor = 4;
-/** A working bucket shows the journal's end within this many times `lookMs`. */
-const findLooksMax = 3;
+/** With a healthy bucket, `find` finishes within this multiple of `lookMs`. */
+const findIntervalsMax = 3;
 
 export class Journal {
-  /** The last entry that is in the bucket, or that a base makes needless. */
+  /** The last entry that is uploaded, or covered by a base. */
   index = 0;
   readonly #parts: JournalParts;
   /** The last entry that was applied when the term's work began. */
@@ -51,17 +51,22 @@ export class Journal {
   readonly #startMs: number;
   /** The last entry that was applied while this node led. */
   #appliedIndex: number;
-  /** When the entries after each of these indexes began to be applied. Oldest first. */
+  /**
+   * Samples for `lagMs`, oldest first. Each has the time when the entry after `index` was applied.
+   */
   #waiting: { readonly index: number; readonly atMs: number }[];
   /** `CommitLogs.appendedBytes` when the last upload began. */
   #appendedBytes = 0;
-  /** What was uploaded since an entry last noted the progress. */
-  #unmarked = { bytes: 0, count: 0 };
+  /** The bytes and objects uploaded since the last `shipped` entry. */
+  #unrecorded = { bytes: 0, count: 0 };
   /** Bytes that were uploaded in this term. */
   bytes = 0;
   #isFound = false;
-  /** Until the journal's end is known: the earliest time from which it may lack entries. */
-  #doubt: { readonly sinceMs: number; readonly countsFromMs: number } | undefined;
+  /**
+   * The worst-case lag while the journal's end is unknown: entries may be missing from `sinceMs`
+   * on.
+   */
+  #worstCase: { readonly sinceMs: number; readonly countsFromMs: number } | undefined;
   #stepping: Promise<void> | undefined;
   #wake: (() => void) | undefined;
 
@@ -76,25 +81,28 @@ export class Journal {
     signal.addEventListener("abort", () => this.#wake?.());
   }
 
-  /** The age of the oldest entry that isn't uploaded, or may not be if the bucket can't tell. */
+  /**
+   * The age of the oldest entry that isn't uploaded; the worst case if the bucket can't be listed.
+   */
   get lagMs(): number {
     const nowMs = this.#parts.clock.now();
-    if (this.#doubt && nowMs >= this.#doubt.countsFromMs) return nowMs - this.#doubt.sinceMs;
+    if (this.#worstCase && nowMs >= this.#worstCase.countsFromMs)
+      return nowMs - this.#worstCase.sinceMs;
     return nowMs - (this.#waiting[0]?.atMs ?? nowMs);
   }
 
-  /** Works out the lag that counts if `find` doesn't succeed soon. @throws DiskError */
+  /** Computes the lag to report if `find` doesn't succeed soon. @throws DiskError */
   async estimateLag(): Promise<void> {
     const { replica, limits } = this.#parts;
     const { journal, bases = [] } = replica.state.bucket.state ?? {};
     if (journal === undefined) return;
     const sinceMs = await this.timeAfter(Math.max(journal.shippedIndex, bases.at(-1)?.index ?? 0));
-    this.#doubt = { sinceMs, countsFromMs: this.#startMs + findLooksMax * limits.lookMs };
+    this.#worstCase = { sinceMs, countsFromMs: this.#startMs + findIntervalsMax * limits.lookMs };
   }
 
   /**
-   * When the first change after an entry was made, by the monotonic clock, and at the latest when
-   * this term began. If the Raft log no longer has it, the base before it gives the time.
+   * The monotonic time of the first change after `index`, capped at the start of this term. If that
+   * entry has left the Raft log, the time of the preceding base is used.
    *
    * @throws DiskError
    */
@@ -162,12 +170,12 @@ export class Journal {
       count += 1;
     }
     if (journal !== undefined) this.#waiting[0] = { index: 0, atMs: await this.timeAfter(index) };
-    this.#doubt = undefined;
-    // The history that has come furthest in the bucket keeps its backup.
+    this.#worstCase = undefined;
+    // After a fork, the side whose journal is further ahead continues its backup.
     if (foreign.last > index) return foreign.name;
-    if (newest !== undefined && (await this.#endsOtherwise(newest, signal))) return newest.name;
+    if (newest !== undefined && (await this.#hasDifferentEnd(newest, signal))) return newest.name;
     signal.throwIfAborted();
-    this.#unmarked = { bytes: 0, count };
+    this.#unrecorded = { bytes: 0, count };
     this.#reach(index);
     this.#isFound = true;
     return undefined;
@@ -183,21 +191,22 @@ export class Journal {
   }
 
   /**
-   * True if an intact object ends with another entry than this node has at that index. A copied
-   * directory goes through the same terms as its original, so those don't tell them apart.
+   * True if an intact object's last entry differs from this node's entry at that index. Comparing
+   * terms isn't enough, because a copied data directory goes through the same terms as its
+   * original.
    */
-  async #endsOtherwise(
+  async #hasDifferentEnd(
     { name, bytes, last }: NamedObject & { readonly last: number },
     signal: AbortSignal,
   ): Promise<boolean> {
     const { replica, notes } = this.#parts;
     const read = await replica.journal.read(last, last, 1).catch(noneIfDamaged);
     if (typeof read === "string" || bytes === 0) {
-      // An entry `forked` doesn't say which object was foreign, so it may be this one.
+      // A `forked` entry doesn't say which object was foreign, so it may be this one.
       return stateOf(this.#parts).isForked === true && notes.originOf(name) !== "own";
     }
     const own = Buffer.concat(read.buffers);
-    // Other parts of a frame depend on the file that it was read from.
+    // Compare timestamps, because other parts of a frame depend on the file that it came from.
     const isOwn = (frame: Buffer): boolean => stampOf(frame) === stampOf(own);
     const get = async (range: ByteRange) => readRange({ ...this.#parts, signal }, name, range);
     // An object that can't be read proves nothing, and must not stop the backup.
@@ -256,7 +265,7 @@ export class Journal {
   /** Waits until an upload is due. */
   async untilDue(): Promise<void> {
     const { clock, intervalMs, signal } = this.#parts;
-    await this.#mark();
+    await this.#recordProgress();
     while (!signal.aborted) {
       const isWaiting = this.#waiting.length > 0;
       if (isWaiting && (this.lagMs >= intervalMs || this.#isFull)) return;
@@ -276,16 +285,16 @@ export class Journal {
   }
 
   /** Tells the members how much of their Raft logs the journal no longer needs. */
-  async #mark(): Promise<void> {
+  async #recordProgress(): Promise<void> {
     const { replica, limits } = this.#parts;
     const { index } = this;
     const { shippedIndex = 0 } = stateOf(this.#parts).journal ?? {};
     const wipeIndex = replica.state.cleaning.wipes.index;
-    const isMuch =
-      this.#unmarked.bytes >= limits.markBytes || this.#unmarked.count >= limits.markCount;
-    if (!isMuch && !(shippedIndex < wipeIndex && wipeIndex <= index)) return;
+    const isOverLimit =
+      this.#unrecorded.bytes >= limits.markBytes || this.#unrecorded.count >= limits.markCount;
+    if (!isOverLimit && !(shippedIndex < wipeIndex && wipeIndex <= index)) return;
     await change(this.#parts, { type: "shipped", index });
-    this.#unmarked = { bytes: 0, count: 0 };
+    this.#unrecorded = { bytes: 0, count: 0 };
   }
 
   /** The entries that this node has applied as the leader, and that the bucket may lack. */
@@ -296,14 +305,14 @@ export class Journal {
   }
 
   /**
-   * Uploads what is left when the node stops. It needn't lead any more.
+   * Uploads the remaining entries at shutdown, even if the node is no longer the leader.
    *
    * @throws BucketError, DiskError; Error if no retry can help.
    */
   async flush(signal: AbortSignal): Promise<void> {
     if (!this.#isFound && isForked(stateOf(this.#parts))) throw new Error(forkText);
     if (!this.#isFound && (await this.find(signal)) !== undefined) {
-      // The next leader uploads in order, so it has done this one's work.
+      // A later leader uploads in order, so it has already uploaded this leader's entries.
       if (this.#parts.leading.aborted) return;
       throw new Error(forkText);
     }
@@ -344,7 +353,7 @@ export class Journal {
     const object = await replica.budget.lane("bucket").run(withChecksumInSteps(name, contents));
     await access.put(name, object, signal);
     if (last === end) this.#appendedBytes = appendedBytes;
-    this.#unmarked = { bytes: this.#unmarked.bytes + bytes, count: this.#unmarked.count + 1 };
+    this.#unrecorded = { bytes: this.#unrecorded.bytes + bytes, count: this.#unrecorded.count + 1 };
     this.bytes += bytes;
     this.#reach(Math.max(this.index, last));
     logger.debug({ index: last, bytes }, "backup-uploaded");
@@ -352,7 +361,7 @@ export class Journal {
   }
 }
 
-/** 0 for a no-op, a configuration, and bytes that aren't a frame. */
+/** A frame's timestamp; 0 for a no-op, a configuration, and bytes that aren't a frame. */
 function stampOf(frame: Buffer): number {
   return readHeader(frame, 0)?.timestampMs ?? 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Says whether the backup may have the last copy of live records (ADR-0077). A base from before a
- * segment's upload, with the journal after it, makes that segment again without its object.
+ * Decides whether the backup may have the last copy of live records (ADR-0077). A restore can
+ * rebuild a segment without its object, from a base that predates the upload and the later journal.
  */
 import type { Replica } from "../../replica/replica.js";
 import { segmentOfObject } from "../../storage/bucket/objects.js";
@@ -11,7 +11,7 @@ import type { SegmentRef } from "../../storage/commit-log/segment.js";
 
 type Tables = Pick<Replica, "state" | "logs">;
 
-/** The segment that names an object, if a log still has it. */
+/** The segment that refers to this object, if a log still has it. */
 export function segmentNaming(logs: CommitLogs, name: string): SegmentRef | undefined {
   const id = segmentOfObject(name);
   if (id === undefined || !logs.holds(id)) return undefined;

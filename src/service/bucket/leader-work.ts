@@ -68,7 +68,7 @@ export interface LeaderWorkParts extends Omit<JournalParts, "notes" | "stalls"> 
   readonly startedMs: number;
 }
 
-/** However much is appended, segments and bases keep this share of the rate. */
+/** Uploads of segments and bases get at least this share of the rate, whatever the append load. */
 const shareMin = 1 / 4;
 const retryMsMin = 100;
 const notDeletedText = "Nothing was deleted, because a copy of this cluster has used the bucket.";
@@ -83,23 +83,23 @@ export class BucketLeaderWork {
   isReady = false;
   readonly #parts: LeaderWorkParts & BasesParts;
   readonly #deletion: Deletion;
-  readonly #inheritance: InheritedObjects;
-  readonly #keeping: BackupRetention;
-  readonly #healing: ObjectRepair;
+  readonly #inheritedObjects: InheritedObjects;
+  readonly #retention: BackupRetention;
+  readonly #repair: ObjectRepair;
   readonly #readBack: ReadBack;
-  readonly #strangers: ForeignObjects;
+  readonly #foreignObjects: ForeignObjects;
   readonly #tasks: Task[] = [];
   /** `Journal.bytes` at this term's last base. */
   #basedBytes = 0;
-  /** True between the seals before a base and that base, so that a retry seals nothing more. */
+  /** True once segments were sealed for the next base, so that a retry doesn't seal more. */
   #hasSealed = false;
   /** When a restore last could reach the journal's end, as far as this leader can tell. */
   #hadBaseMs: number;
   #hasEstimated = false;
   #markers: Markers | undefined;
-  /** The entries after which an operator wants a base and an expiry. */
+  /** The indexes at which an operator last requested a base and an expiry. */
   readonly #wanted = { base: 0, expire: 0 };
-  /** The last `wanted.expire` that a round has acted on, and the last entry when it had. */
+  /** The last `wanted.expire` that a round has handled, and the applied index afterwards. */
   #expired = { wanted: 0, index: 0 };
 
   constructor(given: LeaderWorkParts) {
@@ -114,17 +114,17 @@ export class BucketLeaderWork {
     this.journal = new Journal(parts);
     this.offloading = new Offloading(parts);
     const { journal, offloading } = this;
-    this.#healing = new ObjectRepair({ ...parts, offloading });
-    this.#readBack = new ReadBack({ ...parts, healing: this.#healing });
-    this.#strangers = new ForeignObjects(parts);
+    this.#repair = new ObjectRepair({ ...parts, offloading });
+    this.#readBack = new ReadBack({ ...parts, healing: this.#repair });
+    this.#foreignObjects = new ForeignObjects(parts);
     const onSurvey = async (found: BucketScan): Promise<void> => {
-      await this.#strangers.note(found);
-      await this.#healing.afterSurvey(found);
+      await this.#foreignObjects.note(found);
+      await this.#repair.afterSurvey(found);
       await this.#readBack.afterSurvey(found);
     };
     this.#deletion = new Deletion({ ...parts, journal, offloading, onSurvey });
-    this.#inheritance = new InheritedObjects(parts);
-    this.#keeping = new BackupRetention(parts);
+    this.#inheritedObjects = new InheritedObjects(parts);
+    this.#retention = new BackupRetention(parts);
     this.#hadBaseMs = parts.clock.now();
   }
 
@@ -153,7 +153,7 @@ export class BucketLeaderWork {
     const keep = { limits: this.#parts.limits, keepMs: keepMsOf(this.#parts) };
     const sound = bases.find(({ index }) => index >= gapIndex);
     return {
-      lost: this.#healing.lost,
+      lost: this.#repair.lost,
       hasLastCopy: lostButInBackup(replica, notes.now) !== undefined,
       isBroken: (bases.at(-1)?.index ?? Infinity) < Math.max(gapIndex, replacedIndex),
       gapBeforeMs: sound === bases[0] ? undefined : sound?.atMs,
@@ -161,7 +161,7 @@ export class BucketLeaderWork {
       neighbors,
       readBack: read,
       wholeMs,
-      keep: this.#keeping.facts,
+      keep: this.#retention.facts,
       heldFromMs: keptAfterClockJump(keep, bases, replica.nowMs())?.atMs,
     };
   }
@@ -173,7 +173,7 @@ export class BucketLeaderWork {
     });
   }
 
-  /** Starts an operator's task, or says how far it has come. @throws ProglogError */
+  /** Starts an operator's task, or reports its progress. @throws ProglogError */
   async task(action: "base" | "expire", begunIndex: number | undefined): Promise<BucketProgress> {
     const { replica, access } = this.#parts;
     if (!this.isReady && action === "expire") throw refusal(notDeletedText);
@@ -181,7 +181,7 @@ export class BucketLeaderWork {
       throw refusal("The cluster keeps no backup. Raise --backup-keep-ms first.");
     }
     if (begunIndex === undefined) {
-      if (action === "expire") await this.#keeping.apply(await this.#askMembers());
+      if (action === "expire") await this.#retention.apply(await this.#askMembers());
       await change(this.#parts, { type: "barrier" });
     }
     const index = Math.min(begunIndex ?? Infinity, replica.appliedIndex);
@@ -191,9 +191,13 @@ export class BucketLeaderWork {
     return { index, isDone, keepMs: keepMsOf(this.#parts), obstacle };
   }
 
-  /** A base helps only if a listing shows no other history beyond it. @throws ProglogError */
+  /**
+   * True once the requested base exists, and a scan shows no foreign entries beyond it.
+   *
+   * @throws ProglogError
+   */
   #hasBase(index: number): boolean {
-    const { listed, foreignIndex } = this.#strangers;
+    const { listed, foreignIndex } = this.#foreignObjects;
     const baseIndex = stateOf(this.#parts).bases.at(-1)?.index ?? 0;
     if (listed.index < index || (this.isReady && baseIndex < index)) return false;
     if (this.isReady && foreignIndex < baseIndex) return true;
@@ -203,7 +207,11 @@ export class BucketLeaderWork {
     );
   }
 
-  /** @throws ProglogError if the leader keeps what the operator wants to be deleted. */
+  /**
+   * True once the requested expiry is done.
+   *
+   * @throws ProglogError if the old backup must be kept.
+   */
   #hasExpired(index: number): boolean {
     const { sweptIndex, heldBy } = this.#deletion;
     if (this.#expired.wanted < index || sweptIndex < this.#expired.index) return false;
@@ -215,7 +223,7 @@ export class BucketLeaderWork {
     );
   }
 
-  /** Passes on what the members' readers have found. @returns The voters' `--backup-keep-ms`. */
+  /** Queues the members' failed reads for verification. @returns The voters' `--backup-keep-ms`. */
   async #askMembers(): Promise<RetentionFacts["voters"]> {
     const { replica, peers, report, signal } = this.#parts;
     const { id, configuration } = replica.status();
@@ -226,7 +234,7 @@ export class BucketLeaderWork {
         member.id === id
           ? report()
           : await peers.call(rpcAddr, "bucketReport", {}, { signal }).catch(() => undefined);
-      this.#healing.suspect(answer?.suspects ?? []);
+      this.#repair.suspect(answer?.suspects ?? []);
       return { name: member.name, keepMs: answer?.id === member.id ? answer.keepMs : undefined };
     };
     const { voters, learners } = configuration;
@@ -248,7 +256,7 @@ export class BucketLeaderWork {
     if (replica.state.bucket.state?.address === undefined) {
       // A wrong address must not be recorded.
       if (!access.hasWritten) return;
-      await this.#inheritance.checkAddress();
+      await this.#inheritedObjects.checkAddress();
       await replica.formats.ensure(formatFor.bucket);
       const isNew = await change(this.#parts, { type: "attach", address });
       if (isNew) logger.info({ bucket: address }, "bucket-attached");
@@ -257,11 +265,11 @@ export class BucketLeaderWork {
     await notes.addWriter();
     this.#markers ??= this.#startMarkers();
     if (await this.#isForked()) return;
-    await this.#keeping.start();
-    // Otherwise, the first upload would wait for the next look.
+    await this.#retention.start();
+    // Otherwise, the first upload would wait for the task's next run.
     if (keepMsOf(this.#parts) > 0) await this.journal.start();
     this.isReady = true;
-    this.#startLoops();
+    this.#startTasks();
   }
 
   /** The backup may have been behind before this term. */
@@ -278,20 +286,23 @@ export class BucketLeaderWork {
   async #isForked(): Promise<boolean> {
     const { replica, notes, clock, limits } = this.#parts;
     const { journal, offloading } = this;
-    const { index, atMs } = this.#strangers.listed;
+    const { index, atMs } = this.#foreignObjects.listed;
     if (index >= this.#wanted.base && clock.now() - atMs < limits.retiredMs) return true;
     // Without notes, a later leader can't tell the foreign objects from its own.
     const hasNotes = replica.formats.applied >= formatFor.bucketNotes;
     const wasForked = isForked(stateOf(this.#parts));
-    const isLasting = wasForked && !hasNotes;
-    const ahead = isLasting ? undefined : await journal.find();
-    if (ahead === undefined && !isLasting) {
+    const isPermanent = wasForked && !hasNotes;
+    const ahead = isPermanent ? undefined : await journal.find();
+    if (ahead === undefined && !isPermanent) {
       if (wasForked) await notes.update(() => ({ strangers: null }));
       return false;
     }
     // If the objects are those of a later leader, none of these entries can be committed.
     if (!hasNotes) await change(this.#parts, { type: "forked" });
-    await this.#strangers.note(await scanBucket({ ...this.#parts, journal, offloading }), ahead);
+    await this.#foreignObjects.note(
+      await scanBucket({ ...this.#parts, journal, offloading }),
+      ahead,
+    );
     return true;
   }
 
@@ -304,7 +315,7 @@ export class BucketLeaderWork {
     return markers;
   }
 
-  #startLoops(): void {
+  #startTasks(): void {
     this.#startTask("uploading the journal", async () => {
       if (keepMsOf(this.#parts) === 0) return false;
       await this.journal.untilDue();
@@ -315,15 +326,16 @@ export class BucketLeaderWork {
     });
     this.#startTask(
       "asking the members about the bucket",
-      async () => this.#keeping.hear(await this.#askMembers()),
+      async () => this.#retention.hear(await this.#askMembers()),
       checksPerReport * this.#parts.limits.lookMs,
     );
-    this.#startTask("verifying objects", async () => this.#healing.round());
+    this.#startTask("verifying objects", async () => this.#repair.round());
     this.#startTask("reading the backup back", async () => this.#readBack.step());
   }
 
   /**
-   * A missing right to delete, or a full bucket, must not stop the other parts.
+   * Runs every step even if one fails, so that a full bucket or a missing permission to delete
+   * doesn't block the others.
    *
    * @returns True if the next round should follow at once.
    */
@@ -334,7 +346,7 @@ export class BucketLeaderWork {
       async () => this.#upload(),
       async () => this.#delete(),
       async () => {
-        if (await this.#inheritance.round()) this.#deletion.sweepSoon();
+        if (await this.#inheritedObjects.round()) this.#deletion.sweepSoon();
       },
     ];
     for (const step of steps) {
@@ -348,14 +360,14 @@ export class BucketLeaderWork {
   async #delete(): Promise<void> {
     const wanted = this.#wanted.expire;
     const isWanted = wanted > this.#expired.wanted;
-    if (this.#keeping.hasAsked) {
+    if (this.#retention.hasAsked) {
       await this.#deletion.expire({ trustsClock: isWanted });
       if (isWanted) {
         this.#expired = { wanted, index: this.#parts.replica.appliedIndex };
         this.#deletion.sweepSoon();
       }
     }
-    if (this.#strangers.listed.index < this.#wanted.base) this.#deletion.sweepSoon();
+    if (this.#foreignObjects.listed.index < this.#wanted.base) this.#deletion.sweepSoon();
     await this.#deletion.round();
   }
 
@@ -387,7 +399,7 @@ export class BucketLeaderWork {
   }
 }
 
-/** The answer to an operator's task that no retry can help. */
+/** A non-retryable error for an operator's task. */
 export function refusal(detail: string): ProglogError {
   return new ProglogError("unsafe-change", detail, { retryable: false });
 }

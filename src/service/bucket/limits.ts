@@ -1,16 +1,16 @@
 /**
- * The sizes and times of a leader's work with the bucket. No option sets them, but the simulator
- * makes them small.
+ * Size limits, intervals and timeouts for the work with the bucket. They aren't configurable, but
+ * the simulator uses smaller values.
  */
 const mebibyte = 2 ** 20;
 const hourMs = 60 * 60_000;
 
 export const bucketLimits = {
-  /** How often a node looks for segments to upload, evict or drop. A look makes no request. */
+  /** How often a node checks for segments to upload, evict or drop. The check makes no request. */
   lookMs: 1000,
   /** With this many bytes of entries, an upload doesn't wait for the interval. */
   journalBytes: 8 * mebibyte,
-  /** An entry notes how far the journal has come after this many bytes, or this many objects. */
+  /** A `shipped` entry records the journal's progress after this many bytes or objects. */
   markBytes: 32 * mebibyte,
   markCount: 1000,
   /** A node keeps this much of its Raft log for the journal. */
@@ -19,11 +19,11 @@ export const bucketLimits = {
   baseMs: 24 * hourMs,
   baseBytes: 4096 * mebibyte,
   partBytes: 32 * mebibyte,
-  /** Before a base, newest segments above this size are sealed, so that it needn't have them. */
+  /** Active segments above this size are sealed before a base, so that it needn't contain them. */
   sealBytes: mebibyte,
   /**
-   * How long a retired object stays, for readers on members that lag. Also the time between two
-   * listings while something is wrong, and between two notes of the read-back's progress.
+   * How long a retired object is kept for readers on lagging members. It's also the interval for
+   * scans while there is a problem, and for saving the read-back's progress.
    */
   retiredMs: hourMs,
   /** The shortest time between two markers. A copy must see one before `retiredMs` is over. */
@@ -34,9 +34,9 @@ export const bucketLimits = {
   loweringMs: 24 * hourMs,
   /** An object is verified in reads of this size. */
   checkBytes: 8 * mebibyte,
-  /** The pace of the read-back: its pause before each read of a segment or a base. */
+  /** Throttles the read-back, which pauses this long before each read of a segment or a base. */
   readBackPauseMs: 150_000,
-  /** A request fails after this time, and a second more for each 256 KiB that it sends. */
+  /** The request timeout. One second is added for each 256 KiB to transfer. */
   requestMs: 20_000,
   /** The longest pause after a failure. */
   retryMsMax: 10_000,

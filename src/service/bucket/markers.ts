@@ -1,6 +1,7 @@
 /**
- * Shows a copy of this cluster that its original runs, even if that uploads nothing else: it may
- * keep no backup, or be forked (ADR-0076). A sweep deletes nothing beside a foreign marker.
+ * Uploads markers: tiny objects that show a copy of this cluster that the original is running. The
+ * original may upload nothing else, if it keeps no backup or is forked (ADR-0076). A sweep that
+ * finds a foreign marker deletes nothing.
  *
  * Invariant: a marker's writer is committed, so every later leader of this history knows it.
  * Tested in `test/unit/service/bucket/copies.test.ts`: "a cluster knows its own markers, and keeps

@@ -1,6 +1,6 @@
 /**
- * A node's use of its bucket: it checks its rights, reads evicted segments, deletes their files,
- * and does a leader's work while it leads. Without `--bucket`, it only tells the facts.
+ * A node's entry point to its bucket. It probes permissions, reads evicted segments, deletes their
+ * local files, and runs the leader's tasks. Without `--bucket`, it only reports status.
  *
  * Invariant: nothing that an append or an election needs waits for anything here.
  * Tested in `test/e2e/bucket/faults.test.ts`: "with a dead endpoint, appends and elections go on,
@@ -52,22 +52,22 @@ export interface NodeBucketParts {
   readonly compress: CompressBlock | undefined;
 }
 
-/** How long a leader that stops tries to upload its last entries, by default. */
+/** The default timeout for uploading a leader's last entries at shutdown. */
 const flushMs = 2000;
 
 export class NodeBucket {
   /** Where the commit logs read evicted segments. */
   readonly reads: ObjectReads | undefined;
   readonly #parts: NodeBucketParts;
-  readonly #access: BucketClient | undefined;
+  readonly #client: BucketClient | undefined;
   readonly #stopping = new AbortController();
   #replica: Replica | undefined;
   readonly #failedReads = new FailedReads();
   /** The last term in which this node has led. */
   #led: { term: number; work: BucketLeaderWork; ending: AbortController } | undefined;
-  #hasPassed = false;
+  #hasPassedProbe = false;
   /** The last problem with the cluster's bucket that was logged. */
-  #told: string | undefined;
+  #loggedProblem: string | undefined;
 
   constructor(parts: NodeBucketParts) {
     this.#parts = parts;
@@ -75,7 +75,7 @@ export class NodeBucket {
     if (bucket === undefined) return;
     const clusterId = (): string => this.#opened.state.clusterId;
     const access = new BucketClient({ ...parts, bucket, clusterId });
-    this.#access = access;
+    this.#client = access;
     this.reads = new ObjectReads({
       ...parts,
       get: async (...call) => this.#get(access, ...call),
@@ -103,15 +103,15 @@ export class NodeBucket {
   }
 
   start(): void {
-    const [replica, access] = [this.#opened, this.#access];
+    const [replica, access] = [this.#opened, this.#client];
     const { signal: stopping } = this.#stopping;
-    const unsubscribe = replica.onApplied(() => this.#tellProblem());
+    const unsubscribe = replica.onApplied(() => this.#logProblem());
     stopping.addEventListener("abort", unsubscribe);
-    this.#tellProblem();
+    this.#logProblem();
     if (access === undefined) return;
     const startedMs = this.#parts.clock.now();
     const own = { ownKeepMs: this.#parts.keepMs, startedMs, report: () => this.report() };
-    // This outlasts `stop`, because a node may be elected while it stops.
+    // This subscription outlives `stop`, because a node may be elected during shutdown.
     replica.whileLeading((term, leading) => {
       const ending = new AbortController();
       const { signal } = ending;
@@ -136,17 +136,17 @@ export class NodeBucket {
     this.#startTask("deleting offloaded files", async () => files.look());
   }
 
-  #tellProblem(): void {
+  #logProblem(): void {
     const { state } = this.#opened.state.bucket;
     const address = state?.address;
-    const differs = address !== undefined && address !== this.#access?.address;
+    const differs = address !== undefined && address !== this.#client?.address;
     const problem = differs ? "differs" : isForked(state) ? "forked" : undefined;
-    if (problem === this.#told) return;
-    this.#told = problem;
+    if (problem === this.#loggedProblem) return;
+    this.#loggedProblem = problem;
     const { logger } = this.#parts;
     if (problem === "forked") logger.error({ bucket: address }, "bucket-forked");
     else if (differs)
-      logger.error({ bucket: address, own: this.#access?.address }, "bucket-differs");
+      logger.error({ bucket: address, own: this.#client?.address }, "bucket-differs");
   }
 
   #startTask(name: string, step: Step): void {
@@ -156,17 +156,17 @@ export class NodeBucket {
     void task.periodic({ intervalMs: limits.lookMs, startsAtOnce: true, retry }, step);
   }
 
-  /** Tries each kind of call: at the start, and after a failure that no other call clears. */
+  /** Probes the bucket at startup, and after a failure that no other request has cleared. */
   async #probe(access: BucketClient): Promise<void> {
     const { limits } = this.#parts;
-    if (this.#opened.state.clusterId === "" || this.#told === "differs") return;
-    // The right to delete may be withheld on purpose, so those tries get rarer.
+    if (this.#opened.state.clusterId === "" || this.#loggedProblem === "differs") return;
+    // The permission to delete may be withheld on purpose, so back off in that case.
     const refusedMs = access.refusesOnlyDeletions ? (access.failure?.forMs ?? 0) : 0;
     const pauseMs = Math.max(3 * limits.retryMsMax, Math.min(refusedMs / 2, limits.retiredMs));
-    if (this.#hasPassed && !access.hasFailureOlderThan(pauseMs)) return;
-    this.#hasPassed = false;
+    if (this.#hasPassedProbe && !access.hasFailureOlderThan(pauseMs)) return;
+    this.#hasPassedProbe = false;
     await access.probe(this.#stopping.signal);
-    this.#hasPassed = true;
+    this.#hasPassedProbe = true;
   }
 
   /** Reads from the object of an evicted segment, or from a former cluster's. */
@@ -190,19 +190,19 @@ export class NodeBucket {
         if (!isNotFound(error)) throw error;
       }
     }
-    if (this.#told === "differs") {
+    if (this.#loggedProblem === "differs") {
       const detail =
         "These records are only in the cluster's bucket, but this node uses a different bucket. " +
         "Check its --bucket.";
       throw new ProglogError("unavailable", detail);
     }
-    // A node that lags may name an object that has rightly been deleted.
-    const isLevel = await replica.confirm().then(
+    // A lagging node may still refer to an object that was deleted correctly.
+    const isCaughtUp = await replica.confirm().then(
       () => true,
       () => false,
     );
     const id = segmentOfObject(name);
-    if (isLevel && id && replica.logs.holds(id)) throw new BucketError("not-found", name);
+    if (isCaughtUp && id && replica.logs.holds(id)) throw new BucketError("not-found", name);
     throw new ProglogError(
       "unavailable",
       "This node's copy of these records is out of date. Retry.",
@@ -215,20 +215,22 @@ export class NodeBucket {
     range: ByteRange,
     signal: AbortSignal,
   ): Promise<Buffer> => {
-    if (this.#access !== undefined) return this.#get(this.#access, name, range, signal);
+    if (this.#client !== undefined) return this.#get(this.#client, name, range, signal);
     throw new ProglogError("unavailable", "The node runs without --bucket.");
   };
 
   /**
-   * True if this node's store has any object from the writer of this one. Others prove nothing,
-   * because a leader with a wrong endpoint fills the wrong store too. @throws BucketError
+   * True if this node's store has any object from the leader that wrote `name`. Objects of other
+   * writers prove nothing, because a leader with a wrong endpoint also uploads to the wrong store.
+   *
+   * @throws BucketError
    */
   readonly isStoreOf = async (name: string, signal: AbortSignal): Promise<boolean> => {
     const { clusterId: own, bucket } = this.#opened.state;
     const writer = markOf(name)?.writer;
     for (const clusterId of [own, ...(bucket.state?.sources ?? [])]) {
       for (const folder of ["segments/", "journal/"]) {
-        for await (const other of this.#access?.objects(folder, signal, { clusterId }) ?? []) {
+        for await (const other of this.#client?.objects(folder, signal, { clusterId }) ?? []) {
           if (markOf(other.name)?.writer === writer) return true;
         }
       }
@@ -251,9 +253,9 @@ export class NodeBucket {
     const hasEvicted = (log: number): boolean =>
       logs.localOffsetOf(log) > logs.boundsOf(log).startOffset;
     return {
-      address: this.#access?.address,
+      address: this.#client?.address,
       clusterAddress,
-      failure: this.#access?.failure,
+      failure: this.#client?.failure,
       error: work?.error,
       isForked: isForked(bucket.state),
       backupLagMs: work?.backupLagMs,
@@ -262,13 +264,13 @@ export class NodeBucket {
       missingCount: checks?.lost.length ?? 0,
       checks,
       hasEvicted: bucket.state !== undefined && logs.all().some(hasEvicted),
-      isCopying: sources !== undefined && this.#access !== undefined,
+      isCopying: sources !== undefined && this.#client !== undefined,
     };
   }
 
-  /** What this node tells the leader. Each suspect is told once. */
+  /** This node's report to the leader. Each suspect object is reported once. */
   report(): BucketReport {
-    const keepMs = this.#access && this.#parts.keepMs;
+    const keepMs = this.#client && this.#parts.keepMs;
     return { id: this.#opened.status().id, keepMs, suspects: this.#failedReads.take() };
   }
 
@@ -277,9 +279,12 @@ export class NodeBucket {
     if (action !== "base" && action !== "expire") {
       throw new ProglogError("invalid-request", "action must be base or expire.");
     }
-    if (this.#work !== undefined && (this.#work.isReady || this.#told === "forked"))
+    if (this.#work !== undefined && (this.#work.isReady || this.#loggedProblem === "forked"))
       return this.#work.task(action, index === 0 ? undefined : index);
-    if (this.#opened.isLeader && (this.#access === undefined || this.#told === "differs")) {
+    if (
+      this.#opened.isLeader &&
+      (this.#client === undefined || this.#loggedProblem === "differs")
+    ) {
       throw refusal("The leader doesn't use a bucket. See proglog status --explain.");
     }
     throw new ProglogError("unavailable", "No leader is ready to use the bucket. Retry.");
@@ -307,7 +312,7 @@ export class NodeBucket {
     const { clock, logger } = this.#parts;
     const { work } = this.#led ?? {};
     this.#led = undefined;
-    if (work?.journal.isKept !== true || this.#told === "differs") return undefined;
+    if (work?.journal.isKept !== true || this.#loggedProblem === "differs") return undefined;
     const limit = new AbortController();
     const timer = clock.setTimer(timeoutMs, () =>
       limit.abort(new Error("The bucket is too slow.")),

@@ -1,6 +1,9 @@
 /**
- * What a leader has found out about the bucket, for itself and for the next leaders. Before disk
- * format 5, no entry can hold the notes, so they last only for the term.
+ * Maintains the notes: replicated metadata about the bucket, which each leader leaves for the next.
+ * Before disk format 5, no entry can hold them, so they last only for the term.
+ *
+ * The notes list the writers, which are the leaders that have used the bucket. A writer mark in an
+ * object's name has the writer's id and an index, which tell own objects from foreign ones.
  */
 import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
@@ -16,11 +19,11 @@ import {
 import type { Origin } from "../../storage/bucket/writers.js";
 import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
 
-/** An orphan of an older writer than these is reported instead of deleted. */
+/** The number of writers to remember. Orphans of older writers are reported, not deleted. */
 const writersMax = 256;
-/** What is kept of an older writer's id. So there are at most 4096 of those. */
+/** How many hex digits of an older writer's id are kept, which allows at most 4096 values. */
 const formerDigits = 3;
-/** The parts of older tries stay until they expire. */
+/** The number of attempted bases to remember. The parts of older ones stay until they expire. */
 const startedBasesMax = 1000;
 
 interface NotesParts {
@@ -50,8 +53,8 @@ export class Notes {
   }
 
   /**
-   * Replaces the fields that `edit` returns, after all earlier updates. If they are the same, it
-   * makes no entry.
+   * Replaces the fields that `edit` returns. Updates run in order, and one that changes nothing
+   * proposes no entry.
    *
    * @throws ProglogError; the signal's reason.
    */
@@ -78,10 +81,10 @@ export class Notes {
     this.#unsaved = {};
   }
 
-  /** Makes this leader a writer of this history, unless it is one. */
+  /** Adds this leader to the list of writers, unless it's already there. */
   async addWriter(): Promise<void> {
     const { replica, term } = this.#parts;
-    // An earlier writer that names an entry of this term has gone on in another history.
+    // If an earlier writer's mark has an index in this term, that writer continued in a fork.
     let index = replica.appliedIndex;
     while (replica.termAt(index) === term) index -= 1;
     const row = { id: this.#writerId, index };
@@ -96,13 +99,15 @@ export class Notes {
     });
   }
 
-  /** True if an object is older than the list of writers, and fits one that has left it. */
+  /**
+   * True if an object predates the list of writers, and matches a writer that was dropped from it.
+   */
   isOfFormerWriter(name: string): boolean {
     const { formerWriters = [] } = this.now;
     return this.originOf(name) === "unknown" && formerWriters.includes(digitsOf(name));
   }
 
-  /** Forgets the former writers that have none of these objects, so that a copy fits none. */
+  /** Forgets the former writers that wrote none of these objects, so a copy can't match them. */
   async keepFormerWriters(names: readonly string[]): Promise<void> {
     const used = new Set(names.map(digitsOf));
     await this.update(({ formerWriters }) =>
@@ -110,26 +115,28 @@ export class Notes {
     );
   }
 
-  /** True once later leaders know this one's marks. */
+  /** True once this leader's writer id is committed, so later leaders recognize its objects. */
   get isCommittedWriter(): boolean {
     return this.#parts.replica.state.bucket.state?.notes?.writers?.at(-1)?.id === this.#writerId;
   }
 
-  /** Asks for a base after this entry, because the earlier ones name an object that is lost. */
+  /** Requests a new base after this entry, because the earlier bases refer to a lost object. */
   async replaced(index: number): Promise<void> {
     await this.update(({ replacedIndex = 0 }) => ({
       replacedIndex: Math.max(replacedIndex, index),
     }));
   }
 
-  /** Adds the mark to a name. A leader that stops before it's a writer has no mark to add. */
+  /**
+   * Adds the writer mark to a name. A leader that stops before it's listed as a writer adds none.
+   */
   marked(name: string, index: number): string {
     const writer = this.#writerId;
     const isWriter = this.now.writers?.some(({ id }) => id === writer) === true;
     return isWriter ? withMark(name, { writer, index }) : name;
   }
 
-  /** The name of a base has no mark, so only this shows that the leader wrote it. */
+  /** Remembers that this leader wrote a base, because the name of a base has no writer mark. */
   startBase(base: BaseId): void {
     this.#startedBases = [...this.#startedBases, base].slice(-startedBasesMax);
   }
@@ -138,11 +145,11 @@ export class Notes {
     return this.#startedBases.some((base) => base.index === index && base.term === term);
   }
 
-  /** Adds to the name of a journal's object which history its first entry goes on from. */
+  /** Adds a parent link to a journal object's name: the term and writers before its first entry. */
   linked(name: string, first: number): string {
     const { replica } = this.#parts;
     const { writers = [] } = replica.state.bucket.state?.notes ?? {};
-    // The entry that notes the last of them may come after `first`.
+    // Use two writers, because the entry that records the last one may come after `first`.
     const ids = writers
       .filter(({ index }) => index < first)
       .slice(-2)
@@ -161,7 +168,7 @@ export class Notes {
   originOf(name: string): Origin {
     const { clusterId, bucket } = this.#parts.replica.state;
     const strangers = bucket.state?.notes?.strangers;
-    // The entries that have shown it may have left the Raft log since.
+    // Trust the earlier result, because the entries that proved it may have left the Raft log.
     if (strangers?.isForeign === true && strangers.names.includes(name)) return "foreign";
     const writers = this.#unsaved.writers ?? bucket.state?.notes?.writers ?? [];
     return originOf(name, { clusterId, writers });

@@ -1,11 +1,11 @@
 /**
- * Acts on missing and damaged objects, whether a listing, the read-back or a reader has found them.
+ * Repairs or reports the missing and damaged objects that a scan, the read-back or a reader finds.
  *
  *     a segment that is on the disks        is uploaded again, and a new base follows
- *     a base, journal or a retired segment  is made needless by a new base
+ *     a base, journal or a retired segment  is superseded by a new base
  *     an evicted segment                    is reported, and left to damage/kept-files.ts
  *
- * Each object is judged by the state as it is now, because it may rightly have been deleted.
+ * Each object is checked against the current state, because it may have been deleted on purpose.
  */
 import { basePartOf, journalRangeOf, segmentOfObject } from "../../storage/bucket/objects.js";
 import { objectBytesOf } from "../../storage/bucket/segment-object.js";
@@ -24,13 +24,15 @@ export interface ObjectRepairParts extends TermParts {
   readonly offloading: Pick<Offloading, "lose">;
 }
 
-/** Of each list of names. */
+/** The maximum length of each list of names. */
 const namesMax = 1000;
 
 export class ObjectRepair {
   readonly #parts: ObjectRepairParts;
   readonly #suspects = new Set<string>();
-  /** True if the damaged objects should be read again, because somebody may have put them back. */
+  /**
+   * True if the damaged objects should be read again, because an operator may have restored them.
+   */
   #isRecheckDue = false;
 
   constructor(parts: ObjectRepairParts) {
@@ -72,7 +74,7 @@ export class ObjectRepair {
       if (ref?.isEvicted !== true) await this.judge(name, "damaged");
       else evicted.push(name);
     }
-    // The backup may still have the newest ones.
+    // Keep the newest names, because the backup may still have those records.
     const indexOf = (name: string): number => markOf(name)?.index ?? 0;
     const missing = evicted.sort((one, other) => indexOf(one) - indexOf(other)).slice(-namesMax);
     const known = new Set(notes.now.missing);
@@ -83,14 +85,14 @@ export class ObjectRepair {
     this.#isRecheckDue = true;
   }
 
-  /** Notes objects that a member's readers couldn't read. */
+  /** Queues objects that a member failed to read for verification. */
   suspect(names: readonly string[]): void {
     for (const name of names) {
       if (this.#suspects.size < namesMax && !this.lost.includes(name)) this.#suspects.add(name);
     }
   }
 
-  /** Reads the objects that are in doubt. Without any, it makes no request. */
+  /** Verifies the suspect objects. If there are none, it makes no request. */
   async round(): Promise<void> {
     if (stateOf(this.#parts).sources !== undefined) return;
     for (const name of [...this.#suspects]) {
@@ -114,7 +116,7 @@ export class ObjectRepair {
     return verdict === "intact";
   }
 
-  /** Acts on what was found out about an object. */
+  /** Handles the result of verifying an object. */
   async judge(name: string, verdict: Verdict): Promise<void> {
     const { replica, notes, offloading, signal } = this.#parts;
     signal.throwIfAborted();
@@ -130,7 +132,7 @@ export class ObjectRepair {
     // The segment may have been evicted or removed just now.
     if (this.#namedBy(name) !== undefined) return this.#noteDamaged(name, verdict);
     const retired = replica.state.bucket.retired.get(name);
-    // A restore takes any object of a segment, so the older bases work again after the upload.
+    // A restore accepts any object of a segment, so older bases work again after the upload.
     if (retired !== undefined && this.#holds(name)) return notes.replaced(retired.index);
     const base = basePartOf(name);
     const index = retired?.index ?? journalRangeOf(name)?.last ?? (base && base.index + 1);
@@ -138,8 +140,8 @@ export class ObjectRepair {
   }
 
   /**
-   * Asks for a new base if a lost object has left its log, by a repair, a rewrite or a trim. It's
-   * no longer in `lost` then, but the backup up to that entry still needs it.
+   * Requests a new base if a repair, a rewrite or a trim has retired a lost object. The object is
+   * then no longer in `lost`, but the backup up to that entry still needs it.
    */
   async noteRetiredLosses(): Promise<void> {
     const { replica, notes } = this.#parts;
@@ -157,7 +159,7 @@ export class ObjectRepair {
       else logger.error({ object }, "bucket-object-unreadable");
     }
     await this.noteRetiredLosses();
-    // It goes to the end, so that each damaged object gets its turn to be read again.
+    // Move it to the end, so that damaged objects are rechecked in rotation.
     await notes.update(({ damaged = [] }) => {
       const others = damaged.filter((name) => name !== object && this.#holds(name));
       return { damaged: [...others, object].slice(-namesMax) };

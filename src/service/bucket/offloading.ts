@@ -40,27 +40,27 @@ export function pendingSegments(logs: CommitLogs): SegmentRef[] {
 }
 
 export class Offloading {
-  /** The names of the objects that may still get an entry. */
+  /** The objects in flight, whose entries may still be proposed. */
   readonly underWay = new Set<string>();
   /** The objects of rewrites that had no effect, by name, with an index at or after that entry. */
   readonly #unused = new Map<string, number>();
   /** The logs whose last object couldn't be read before its eviction. */
   readonly #unreadableLogs = new Set<number | undefined>();
   readonly #parts: OffloadingParts;
-  readonly #dates: Deadlines;
+  readonly #deadlines: Deadlines;
   readonly #uploads = new RoundRobin<SegmentRef>(segmentPath);
   readonly #evictions = new RoundRobin<number>((log) => log);
 
   constructor(parts: OffloadingParts) {
     this.#parts = parts;
-    this.#dates = new Deadlines(() => parts.replica.nowMs());
+    this.#deadlines = new Deadlines(() => parts.replica.nowMs());
   }
 
   /**
-   * Uploads the segments that wait now, and evicts what is due.
+   * Uploads the pending segments, and evicts those that are due.
    *
-   * @returns The first fault in a segment or an eviction. It doesn't hold up the others.
-   * @throws That fault, if so many uploads have failed that others weren't tried.
+   * @returns The first error of an upload or an eviction. It doesn't block the others.
+   * @throws That error, if the round ended early because too many uploads failed.
    */
   async round(): Promise<Error | undefined> {
     const { replica, access, signal } = this.#parts;
@@ -75,7 +75,7 @@ export class Offloading {
       } catch (thrown) {
         if (logs.holds(ref)) throw thrown;
       }
-      // A long round must not let the disks fill up.
+      // Evict between uploads, so that the disks don't fill up during a long round.
       if (unevicted.has(ref.log)) return;
       await this.#evictDue(ref.log).catch((thrown: unknown) => {
         unevicted.add(ref.log);
@@ -95,7 +95,7 @@ export class Offloading {
     let position = 0;
     for await (const chunk of readChecked(this.#parts, ref))
       position += chunk.copy(plain, position);
-    // Erasures rely on the mark: an object has nothing that was removed before that entry.
+    // Erasures rely on the writer mark: an object has nothing that was removed before its index.
     if (!replica.logs.holds(ref)) return;
     await this.withObject(ref, plain, async (stored) =>
       change(this.#parts, { type: "stored", id: idOf(ref), stored }),
@@ -120,7 +120,7 @@ export class Offloading {
         signal.throwIfAborted();
       },
     });
-    // If the format was raised in this term, no entry may have told later leaders of the mark yet.
+    // If the disk format was raised in this term, this writer may not be committed yet.
     if (!notes.isCommittedWriter) await notes.addWriter();
     this.underWay.add(name);
     try {
@@ -140,8 +140,8 @@ export class Offloading {
 
   /**
    * The objects of this term's rewrites that had no effect, and whose entries come after `floor`.
-   * No restore reads them. But `bucket check` doesn't apply the journal, so it would miss them.
-   * Later leaders keep them as leftovers.
+   * No restore reads them, but `bucket check` doesn't apply the journal, so it would report them as
+   * missing. Later leaders keep them as orphans.
    */
   unusedAfter(floor: number): string[] {
     for (const [name, index] of this.#unused) if (index <= floor) this.#unused.delete(name);
@@ -162,7 +162,7 @@ export class Offloading {
     }
   }
 
-  /** Has a segment uploaded again, because its object is missing or damaged. */
+  /** Records that a segment's object is missing or damaged, so that it's uploaded again. */
   async lose(ref: SegmentRef): Promise<void> {
     const { name } = present(ref.stored, "only an uploaded segment loses its object");
     if (!(await change(this.#parts, { type: "lost", id: idOf(ref), name }))) return;
@@ -182,7 +182,7 @@ export class Offloading {
     if (ref?.stored === undefined) return undefined;
     const isLarge = localBytes > 0 && logs.localBytesOf(log) - ref.bytes >= localBytes;
     const isOld =
-      localMs > 0 && this.#dates.believed(ref.stored.lastMs) + localMs <= replica.nowMs();
+      localMs > 0 && this.#deadlines.believed(ref.stored.lastMs) + localMs <= replica.nowMs();
     return isLarge || isOld ? ref : undefined;
   }
 
@@ -190,7 +190,7 @@ export class Offloading {
     return verify(this.#parts, { name: stored.name, bytes: objectBytesOf(stored) });
   }
 
-  /** @throws Error if a new object can't be read either, because a third wouldn't be better. */
+  /** @throws Error if a log has two unreadable objects in a row. A third upload wouldn't help. */
   async #isIntact(stored: StoredSegment): Promise<boolean> {
     const verdict = await this.#verify(stored);
     const log = segmentOfObject(stored.name)?.log;
@@ -206,7 +206,8 @@ function idOf({ log, baseOffset, generation }: SegmentId): SegmentId {
 }
 
 /**
- * Reads a segment's plain bytes at the node's rate. Its last chunk comes only if all are intact.
+ * Reads a segment's uncompressed bytes within the rate limit. It yields the last chunk only if the
+ * segment's checksum matches.
  */
 export async function* readChecked(
   parts: Omit<OffloadingParts, "compress">,

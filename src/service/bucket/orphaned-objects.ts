@@ -1,8 +1,9 @@
 /**
- * Decides when the object of a segment may go if this history has never named it (ADR-0060).
+ * Decides when an orphan may be deleted (ADR-0060). An orphan is a segment object that this
+ * cluster's state has never referred to.
  *
- * If a directory is copied during an upload, the original names that object, and may keep its
- * records nowhere else. The copy sees only an upload of an earlier term, as after any crash.
+ * If a data directory is copied during an upload, the original refers to that object, and may keep
+ * its records nowhere else. The copy sees only an upload of an earlier term, as after any crash.
  *
  * Invariant: such an object stays while this history or its backup has that segment, and until the
  * backup of the writer's term has expired. Only a try that its writer has replaced goes at once.
@@ -18,11 +19,13 @@ import type { NamedObject } from "./bucket-client.js";
 import type { TermParts } from "./term.js";
 import { readRange } from "./verify-object.js";
 
-/** An object of an earlier term that no state of this history names. */
+/** An object from an earlier term that this cluster's state has never referred to. */
 export interface Orphan extends NamedObject {
-  /** True if its mark shows that this history wrote it. */
+  /** True if its writer mark shows that this cluster wrote it. */
   readonly isOwn: boolean;
-  /** The named and the retired objects of its segment that may have the same contents. */
+  /**
+   * Possible duplicates: live or retired objects of its segment that may have the same contents.
+   */
   readonly twins: readonly string[];
 }
 
@@ -33,7 +36,7 @@ export interface Orphan extends NamedObject {
  */
 export type OrphanStatus = "spare" | "early" | "unknown" | "due";
 
-/** @param known The named and the retired objects. */
+/** @param known The live and the retired objects. */
 export function withDuplicates(
   found: readonly Pick<Orphan, "name" | "isOwn">[],
   known: Iterable<string>,
@@ -44,7 +47,7 @@ export function withDuplicates(
   return found.map(({ name, isOwn }) => {
     const bytes = inventory.bytesOf(name) ?? 0;
     const all = bySegment.get(pathOf(name)) ?? [];
-    const twins = all.filter((twin) => isOwn || inventory.bytesOf(twin) === bytes);
+    const twins = all.filter((duplicate) => isOwn || inventory.bytesOf(duplicate) === bytes);
     return { name, bytes, isOwn, twins };
   });
 }
@@ -60,16 +63,16 @@ function pathOf(name: string): string | undefined {
  */
 export async function orphanStatusOf(
   parts: TermParts,
-  leftover: Orphan,
+  orphan: Orphan,
   sweep: { readonly floor: number; readonly due: ReadonlySet<string> },
 ): Promise<OrphanStatus> {
-  const { name, isOwn, twins } = leftover;
-  if (twins.some((twin) => isRetryOf(name, twin))) return "due";
+  const { name, isOwn, twins } = orphan;
+  if (twins.some((duplicate) => isRetryOf(name, duplicate))) return "due";
   const id = segmentOfObject(name);
   const isHeld = isOwn && id !== undefined && parts.replica.logs.holds(id);
-  if (isHeld || twins.some((twin) => !sweep.due.has(twin))) return "spare";
+  if (isHeld || twins.some((duplicate) => !sweep.due.has(duplicate))) return "spare";
   if (!isOwn) {
-    for (const twin of twins) if (await isSame(parts, leftover, twin)) return "due";
+    for (const duplicate of twins) if (await isSame(parts, orphan, duplicate)) return "due";
     return "unknown";
   }
   const { writers = [] } = parts.notes.now;
@@ -77,20 +80,20 @@ export async function orphanStatusOf(
   return sweep.floor > (next?.index ?? 0) ? "due" : "early";
 }
 
-/** A leader uploads a segment again only if the try before has failed, or after an entry `lost`. */
-function isRetryOf(name: string, twin: string): boolean {
-  const [failed, named] = [markOf(name), markOf(twin)];
+/** A leader uploads a segment again only if the previous try failed, or after a `lost` entry. */
+function isRetryOf(name: string, duplicate: string): boolean {
+  const [failed, named] = [markOf(name), markOf(duplicate)];
   return failed !== undefined && failed.writer === named?.writer && failed.index <= named.index;
 }
 
-/** The checksums differ, because they include the names. */
-async function isSame(parts: TermParts, object: NamedObject, twin: string): Promise<boolean> {
+/** Compares the contents of two objects. Their checksums differ, because those cover the names. */
+async function isSame(parts: TermParts, object: NamedObject, duplicate: string): Promise<boolean> {
   const { checkBytes } = parts.limits;
   const end = object.bytes - checksumBytes;
   for (let position = 0; position < end; position += checkBytes) {
     const range = { position, bytes: Math.min(checkBytes, end - position) };
     const one = await readRange(parts, object.name, range);
-    const other = await readRange(parts, twin, range);
+    const other = await readRange(parts, duplicate, range);
     if (typeof one === "string" || typeof other === "string" || !one.equals(other)) return false;
   }
   return true;

@@ -1,9 +1,9 @@
 /**
- * Reads the backup back at a low rate, to find damage that a listing doesn't show (ADR-0060).
+ * Slowly reads the backup back, to find damage that a listing doesn't show (ADR-0060).
  *
- * A full read-back begins with a listing. It then reads every segment, and the bases and the
- * journal since the read-back before it, but at least those since the newest base. It goes by
- * rising name, and notes its progress, so that the next leader goes on from there.
+ * A read-back starts after a scan. It reads every segment, and the bases and journal written since
+ * the previous read-back, but at least those from the newest base on. It reads in order of name,
+ * and saves its progress, so that the next leader can resume.
  */
 import { sleep } from "../../common/clock.js";
 import { parseJson } from "../../common/text/parse-json.js";
@@ -43,7 +43,7 @@ export class ReadBack {
   #batch: NamedObject[] = [];
   #isListed = false;
   #burstLeft = 0;
-  /** The share of the pause for segments and bases. */
+  /** The fraction of `readBackPauseMs` to wait before reading from a segment or a base. */
   #share = 1;
   #notedMs: number;
 
@@ -52,7 +52,7 @@ export class ReadBack {
     this.#notedMs = parts.clock.now();
   }
 
-  /** Begins a read-back with this listing, if one is due. */
+  /** Starts a read-back after this scan, if one is due. */
   async afterSurvey({ beganMs, index }: BucketScan): Promise<void> {
     const { notes, limits } = this.#parts;
     const { reading, read } = notes.now;
@@ -143,14 +143,16 @@ export class ReadBack {
     else await sleep(clock, Math.ceil(share * limits.readBackPauseMs), signal);
   }
 
-  /** A read-back ends only when what it has found is healed, as far as that is possible. */
+  /**
+   * Completes the read-back, but only once the damage that it found is repaired as far as possible.
+   */
   async #finish({ beganMs, index }: ReadBackRow): Promise<void> {
     const { notes, healing, logger } = this.#parts;
     await healing.noteRetiredLosses();
     if (lacksBase(this.#parts)) return;
     const { gapIndex = 0, replacedIndex = 0 } = notes.now;
     const base = stateOf(this.#parts).bases.findLast((one) => one.index <= index);
-    // The objects that have replaced the bad ones prove nothing until they were read too.
+    // Replacements of damaged objects don't count as verified until they are read back too.
     const wasBroken = (base?.index ?? Infinity) < Math.max(gapIndex, replacedIndex);
     const isWhole = healing.lost.length === 0 && notes.now.strangers?.isForeign !== true;
     const whole = isWhole && !wasBroken && { wholeMs: beganMs };

@@ -1,6 +1,6 @@
 /**
- * Gives each item of a repeated job its turn, even if some always fail. A round ends after a few
- * failures, because the bucket then probably fails for all. Those items come last in the next one.
+ * Runs a recurring job over its items, so that failing items can't starve the others. A round ends
+ * after a few failures, because the bucket is then probably down. Failed items go last next time.
  */
 const failuresMax = 3;
 
@@ -23,15 +23,15 @@ export class RoundRobin<Item> {
     items: readonly Item[],
     work: (item: Item) => Promise<void>,
   ): Promise<{ readonly error: Error | undefined; readonly isCutShort: boolean }> {
-    const line = new Map(items.map((item) => [this.#keyOf(item), item]));
+    const queue = new Map(items.map((item) => [this.#keyOf(item), item]));
     for (const key of this.#failed) {
-      const item = line.get(key);
-      line.delete(key);
+      const item = queue.get(key);
+      queue.delete(key);
       if (item === undefined) this.#failed.delete(key);
-      else line.set(key, item);
+      else queue.set(key, item);
     }
     const errors: Error[] = [];
-    for (const [key, item] of line) {
+    for (const [key, item] of queue) {
       if (errors.length === failuresMax) return { error: errors[0], isCutShort: true };
       this.#failed.delete(key);
       await work(item).catch((error: unknown) => {

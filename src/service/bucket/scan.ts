@@ -1,6 +1,6 @@
 /**
- * Lists all objects of the cluster, and compares them with the state: what a restore lacks, what
- * nothing needs, and what this history didn't write. It changes nothing in the bucket.
+ * Lists all objects of the cluster, and compares them with the replicated state, to find missing,
+ * unneeded and foreign objects. It changes nothing in the bucket.
  */
 import {
   basePartOf,
@@ -29,9 +29,12 @@ export interface BucketScanParts extends TermParts {
 
 /** Names of objects that the state doesn't need. */
 interface Unneeded {
-  /** No history needs these. End markers come first, so that no half base looks whole. */
+  /**
+   * Objects that are safe to delete. The `end` object of a base comes first, so that a partly
+   * deleted base never looks complete.
+   */
   readonly needless: string[];
-  /** Objects of a second history. */
+  /** Objects that a copy of this cluster wrote. */
   readonly foreign: string[];
   readonly leftovers: Pick<Orphan, "name" | "isOwn">[];
 }
@@ -40,15 +43,15 @@ export interface BucketScan extends Unneeded {
   readonly leftovers: Orphan[];
   /** Objects that stay because the journal names them, although no state does. */
   readonly unused: readonly string[];
-  /** The cluster's time and its last entry, before the first request. */
+  /** The cluster's time and the applied index at the start of the scan. */
   readonly beganMs: number;
   readonly index: number;
   readonly plan: RestorePlan<BaseRow>;
-  /** Of all bases that have an object. */
+  /** The indexes of all bases that have an object. */
   readonly baseIndexes: readonly number[];
   /** The retired objects that the listing lacks. */
   readonly missingRetired: readonly string[];
-  /** The first entry in the objects of the journal that stay. */
+  /** The lowest index in the journal objects that are kept. */
   readonly firstIndex: number;
 }
 
@@ -66,7 +69,7 @@ export function storedSegments(logs: CommitLogs): Map<string, SegmentRef> {
   return named;
 }
 
-/** No base may be under way meanwhile. @throws BucketError, ProglogError */
+/** Must not run while a base is being written. @throws BucketError, ProglogError */
 export async function scanBucket(parts: BucketScanParts): Promise<BucketScan> {
   const { replica, access, offloading, journal, signal } = parts;
   signal.throwIfAborted();
@@ -82,7 +85,7 @@ export async function scanBucket(parts: BucketScanParts): Promise<BucketScan> {
   const found: Unneeded = { needless: [], foreign: [], leftovers: [] };
   const listed: string[] = [];
   let firstIndex = Infinity;
-  // The markers come last, so that a deletion follows them closely.
+  // List the markers last, so that they are as fresh as possible when deletion starts.
   for (const folder of ["bases/", "probes/", "segments/", "journal/", "markers/"]) {
     for await (const object of access.objects(folder, signal)) {
       const range = journalRangeOf(object.name);
@@ -107,10 +110,10 @@ export async function scanBucket(parts: BucketScanParts): Promise<BucketScan> {
     ...replica.state.bucket.retired.keys(),
   ]);
   const unnamed = settled.filter((name) => !known.has(name));
-  const unrecorded = sortOut(parts, unnamed, found);
+  const unrecorded = classify(parts, unnamed, found);
   const leftovers = withDuplicates(found.leftovers, known, inventory);
   const plan = planRestore(inventory, wanted);
-  // The journal is about to fill the later ones.
+  // Ignore later holes, because the journal is about to fill them.
   const holes = plan.holes.filter(({ first }) => first <= wanted.lastIndex);
   const missingRetired = retired.filter((name) => inventory.bytesOf(name) === undefined);
   const baseIndexes = [...new Set(listed.flatMap((name) => basePartOf(name)?.index ?? []))];
@@ -120,8 +123,8 @@ export async function scanBucket(parts: BucketScanParts): Promise<BucketScan> {
   return { ...began, ...found, ...backup, leftovers, unused };
 }
 
-/** @returns The objects of the bases whose names don't show who wrote them. */
-function sortOut(parts: BucketScanParts, names: readonly string[], found: Unneeded): string[] {
+/** Classifies objects into `found`. @returns The parts of bases whose writer isn't known yet. */
+function classify(parts: BucketScanParts, names: readonly string[], found: Unneeded): string[] {
   const unrecorded: string[] = [];
   const { replica, notes, term } = parts;
   const state = stateOf(parts);

@@ -1,6 +1,6 @@
 /**
- * What the parts of a leader's work with the bucket share, for one term. They propose through
- * `change`, so that nothing that was decided in one term is proposed in another.
+ * The dependencies and functions that a leader's bucket tasks share for one term. All tasks propose
+ * through `change`, so that a decision from one term is never proposed in another.
  */
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
@@ -24,7 +24,7 @@ export interface TermParts {
   /** Aborts when the term ends, or the node stops. */
   readonly signal: AbortSignal;
   readonly notes: Notes;
-  /** Since when each read of a range has timed out or found the store busy (verify-object.ts). */
+  /** For each range, when its reads began to time out or be throttled (verify-object.ts). */
   readonly stalls: Map<string, number>;
   /** This node's `--backup-keep-ms`. */
   readonly ownKeepMs: number;
@@ -56,7 +56,7 @@ export function keepMsOf({ notes, ownKeepMs }: TermParts): number {
   return notes.now.keepMs ?? ownKeepMs;
 }
 
-/** Lets the node do other work, if this turn of the event loop has had enough. */
+/** Yields to the event loop if the work budget of this turn is used up. */
 export async function pause({ replica }: TermParts, work: number): Promise<void> {
   await replica.budget.lane("bucket").take(work);
 }

@@ -1,6 +1,6 @@
 /**
- * Finds out who wrote a base that no entry records: a leader that was deposed meanwhile, or a copy
- * of the cluster. The names don't tell, so a leader reads the state in such a base, once a term.
+ * Finds out who wrote a base that no entry records: a deposed leader, or a copy of the cluster. The
+ * object names don't show this, so the leader reads the base's checkpoint, once per term.
  */
 import type { Steps } from "../../common/work-budget.js";
 import { BackupReader } from "../../storage/backup-file.js";
@@ -15,7 +15,7 @@ import { DamageError, NewerFormatError } from "../../storage/damage.js";
 import type { TermParts } from "./term.js";
 import { readRange } from "./verify-object.js";
 
-/** Those of these objects whose base another history wrote. @throws BucketError */
+/** Returns those of `names` that belong to a foreign base. @throws BucketError */
 export async function inForeignBases(
   parts: TermParts,
   names: readonly string[],
@@ -25,7 +25,7 @@ export async function inForeignBases(
   const origins = new Map<string, Origin>();
   const foreign: string[] = [];
   for (const base of names.flatMap((name) => basePartOf(name) ?? [])) {
-    // A base that is still being written may have its whole state only in a later listing.
+    // The cache key includes the part count, because the base may still be being written.
     const key = baseName(base, inventory.partCountOf(base));
     const origin =
       origins.get(key) ?? notes.baseOrigins.get(key) ?? (await readOrigin(parts, base, inventory));
@@ -57,7 +57,7 @@ async function readOrigin(parts: TermParts, base: BaseId, inventory: Inventory):
     const { writers = [] } = notes.now;
     return originOfMark(mark, { clusterId: replica.state.clusterId, writers });
   } catch (error) {
-    // Only a copy can have gone on with a release that this leader doesn't know.
+    // Only a copy of the cluster can have written a format that this leader doesn't know.
     if (error instanceof NewerFormatError) return "foreign";
     if (error instanceof DamageError) return "unknown";
     throw error;

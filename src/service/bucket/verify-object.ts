@@ -55,27 +55,27 @@ export async function readRange(
   range: ByteRange,
 ): Promise<Buffer | Exclude<Verdict, "intact">> {
   const { clock, limits, stalls } = parts;
-  const place = `${name} ${range.position}`;
-  const sinceMs = stalls.get(place) ?? clock.now();
+  const location = `${name} ${range.position}`;
+  const sinceMs = stalls.get(location) ?? clock.now();
   const isStalled = clock.now() - sinceMs >= stallPausesMax * limits.retryMsMax;
-  stalls.delete(place);
+  stalls.delete(location);
   if (isStalled) {
-    // On a thin link, a large read times out although a small one works.
+    // On a slow link, a large read times out although a small one works.
     const byte = await readRepeatedly(parts, name, { ...range, bytes: 1 }, { isStalled });
     if (typeof byte === "string") return byte;
-    const other = largestBeside(parts, name);
+    const other = largestOtherObject(parts, name);
     if (other !== undefined) return readInPieces(parts, name, range, other);
   }
   try {
     return await readRepeatedly(parts, name, range, { isStalled: false });
   } catch (error) {
     if (stalls.size === stallsMax) stalls.clear();
-    if (!isStalled) stalls.set(place, sinceMs);
+    if (!isStalled) stalls.set(location, sinceMs);
     throw error;
   }
 }
 
-function largestBeside({ replica }: TermParts, name: string): NamedObject | undefined {
+function largestOtherObject({ replica }: TermParts, name: string): NamedObject | undefined {
   let largest: NamedObject | undefined;
   for (const log of replica.logs.all()) {
     for (const { stored } of replica.logs.sealedFrom(log, 0)) {
@@ -87,7 +87,10 @@ function largestBeside({ replica }: TermParts, name: string): NamedObject | unde
   return largest;
 }
 
-/** A download may stop anywhere. That counts if an equally large read of `other` works. */
+/**
+ * Reads a range in small pieces, because a download may stall at any position. A failure is blamed
+ * on the object only if a read of the same size from `other` works.
+ */
 async function readInPieces(
   parts: TermParts,
   name: string,
@@ -129,7 +132,9 @@ async function readRepeatedly(
   }
 }
 
-/** A base comes first, because a full bucket doesn't take a probe. */
+/**
+ * Checks that other objects are readable. It prefers a base, because a full bucket rejects probes.
+ */
 async function readAnother(parts: TermParts, name: string): Promise<void> {
   const { access, signal } = parts;
   const base = stateOf(parts).bases.at(-1);

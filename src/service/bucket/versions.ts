@@ -1,7 +1,7 @@
 /**
- * Finds the objects of versions of a segment that no restore reads (ADR-0077). A restore needs a
- * segment's object only if a base names it, or an entry evicts it (restore-plan.ts). It makes every
- * other version again, from the rewrites in the journal.
+ * Finds the objects of intermediate segment versions, which no restore reads (ADR-0077). A restore
+ * needs a segment's object only if a base refers to it, or an entry evicts it (restore-plan.ts). It
+ * rebuilds every other version from the rewrites in the journal.
  */
 import type { Replica } from "../../replica/replica.js";
 import { segmentOfObject } from "../../storage/bucket/objects.js";
@@ -10,24 +10,24 @@ import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 
 /**
- * True if one rewrite has made this version and another has replaced it, without a base or an
- * eviction in between, and if the present version has an object.
+ * True if one rewrite created this version and another replaced it, without a base or an eviction
+ * in between, and the current version is uploaded.
  *
- * @param segments Those of its log.
- * @param baseIndexes Of all bases in the bucket, even those that no entry has recorded.
+ * @param segments The segments of the object's log.
+ * @param baseIndexes The indexes of all bases in the bucket, even those that no entry records.
  */
 export function isInterimVersion(
   { name, index }: Pick<RetiredRow, "name" | "index">,
   segments: readonly SegmentRef[],
   baseIndexes: readonly number[],
 ): boolean {
-  // The entry that makes a version has at least its generation as its index.
+  // A version's generation is a lower bound for the index of the entry that created it.
   const { baseOffset = 0, generation = 0 } = segmentOfObject(name) ?? {};
   if (generation === 0) return false;
   const { stored, isEvicted, generation: newest = 0 } = segmentWith(segments, baseOffset) ?? {};
   // Evicted segments never return to the disks, so a local one has had only local versions.
   if (stored === undefined || isEvicted === true || newest <= generation) return false;
-  // A new object stands in for a lost one that an earlier base names, so its upload doesn't count.
+  // The upload time is ignored, because the object may replace a lost one of an earlier base.
   return !baseIndexes.some((base) => generation <= base && base < index);
 }
 

@@ -48,7 +48,7 @@ export interface CleaningFacts {
     readonly dirtyBytes: number;
     readonly dueMs: number;
     readonly error: string | undefined;
-    /** True if the log has a limit of retention from the node. Set once for each topic. */
+    /** True if the log inherits a retention limit from the node. Set once for each topic. */
     readonly hasNodeRetention?: boolean;
   }[];
   /** Each log with erasures that aren't done. */
@@ -125,10 +125,10 @@ export class Cleaning {
     const { replica, clock } = this.#parts;
     const isOver = (): boolean => work.signal.aborted || !replica.logs.has(log) || holds();
     const subscribe = (end: () => void): (() => void) => {
-      const look = (): void => {
+      const check = (): void => {
         if (isOver()) end();
       };
-      const stops = [replica.onApplied(look), replica.onChange(look)];
+      const stops = [replica.onApplied(check), replica.onChange(check)];
       return () => stops.forEach((stop) => stop());
     };
     if (waitMs > 0 && !isOver()) await waitForCall(clock, subscribe, { timeoutMs: waitMs, signal });
@@ -168,9 +168,9 @@ export class Cleaning {
     const { log, work } = await this.#lead(request);
     requireKeys(replica, log);
     await replica.formats.ensure(formatFor.holes);
-    // Nobody knows in which partition producers have put the key.
+    // Producers may have written the key to any partition.
     const others = logTable.partitionsOf(log).slice(1);
-    const refusal = lackOfRoom(replica, log, others.length + 1);
+    const refusal = quotaError(replica, log, others.length + 1);
     if (refusal !== undefined) throw refusal;
     if (work.signal.aborted) throw noLeaderError(replica);
     const append = {
@@ -181,11 +181,11 @@ export class Cleaning {
     } as const;
     // The first partition comes last, so that its erasure can stand for all of them.
     await Promise.all(others.map(async (other) => logs.records(other).produce(append))).catch(
-      inPart,
+      throwPartialErasure,
     );
     const appending = logs.records(log).produce(append);
     const { offset, timestampMs: atMs } = await (others.length > 0
-      ? appending.catch(inPart)
+      ? appending.catch(throwPartialErasure)
       : appending);
     const row = cleaning.erasuresOf(log).get(offset) ?? { log, offset, index: 0, atMs };
     return describeErasures(replica, work, log)(row);
@@ -244,7 +244,7 @@ export class Cleaning {
       if (topics.has(first)) return [facts];
       topics.add(first);
       const addedCount = Math.max(1, logTable.partitionsOf(first).length);
-      return [lackOfRoom(replica, log, addedCount) ? { ...facts, isFull: true } : facts];
+      return [quotaError(replica, log, addedCount) ? { ...facts, isFull: true } : facts];
     });
     return { compacted, erasing };
   }
@@ -266,11 +266,12 @@ export class Cleaning {
 }
 
 /**
- * A topic may have only as many erasures as it leaves room for, so it never shuts out the others.
+ * Checks the quota of unfinished erasures. A topic may use only as much capacity as it leaves free,
+ * so it never starves other topics.
  *
- * @returns The error for erasures that don't fit.
+ * @returns The error, if the new erasures exceed the quota.
  */
-function lackOfRoom(
+function quotaError(
   { state: { cleaning, logTable } }: Replica,
   log: number,
   addedCount: number,
@@ -298,7 +299,7 @@ function notCompacted(): ProglogError {
   return new ProglogError("unsafe-change", detail, { retryable: false });
 }
 
-function inPart(cause: unknown): never {
+function throwPartialErasure(cause: unknown): never {
   const detail = "The erasure may have started in only some partitions. Repeat the call.";
   throw new ProglogError("outcome-unknown", `${ProglogError.from(cause).message} ${detail}`, {
     cause,

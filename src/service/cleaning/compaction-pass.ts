@@ -35,7 +35,7 @@ export interface PassParts {
   readonly replica: Replica;
   readonly rewriter: Rewriter;
   readonly dates: Deadlines;
-  /** For the keys and the marks of one pass. */
+  /** The memory limit for the key map and the offset bitmap of one pass. */
   readonly memoryBytes: number;
 }
 
@@ -47,15 +47,18 @@ interface Round {
   readonly offset: number;
 }
 
-/** Which values of our own writers delete their key. A null value always does. */
+/**
+ * Which values count as tombstones in records that weren't written through Kafka. A record with
+ * the `isNull` attribute is always a tombstone.
+ */
 type TombstoneRule = "none" | "json-null" | "json-null-or-empty";
 
 const readBytes = 256 * 1024;
-/** The share of reading the keys in the time of a pass. */
+/** The estimated fraction of a pass's time that is spent reading keys. */
 const keysShare = 0.3;
-/** The share of the marks in the memory of a pass. */
-const marksShare = 1 / 4;
-/** If there are more, the oldest passes count as the one after them. */
+/** The fraction of a pass's memory that the offset bitmap gets. */
+const bitmapShare = 1 / 4;
+/** The number of passes to remember. Older ones are merged into the oldest remaining pass. */
 const passesMax = 32;
 
 /** The settings that Kafka's clients have given to the topic of a log. */
@@ -78,7 +81,7 @@ export function expiredPasses(
 }
 
 export class CompactionPass {
-  /** An offset that shows how far the pass has come, between the row's `offset` and its end. */
+  /** The progress of the pass, as an offset between the row's `offset` and the pass's end. */
   reached: number;
   readonly #parts: PassParts;
   readonly #log: number;
@@ -86,7 +89,7 @@ export class CompactionPass {
   readonly #settings: RemovalSettings;
   readonly #expired: CompactionRow["passes"];
   readonly #rule: TombstoneRule;
-  /** The records that the keys of earlier rounds replace. */
+  /** The offsets of the records that earlier rounds found to be superseded. */
   readonly #replaced: OffsetBitmap;
   readonly #lastOffset: number;
   /** The lowest tombstone that stays, and the highest one that could go later. */
@@ -101,7 +104,7 @@ export class CompactionPass {
     this.#settings = cleaning.settingsOf(log);
     this.#expired = expiredPasses(parts, log);
     this.#rule = tombstoneRuleOf(configOf(parts.replica, log));
-    this.#replaced = new OffsetBitmap(parts.memoryBytes * marksShare);
+    this.#replaced = new OffsetBitmap(parts.memoryBytes * bitmapShare);
     this.#lastOffset = logs.boundsOf(log).endOffset - 1;
     this.reached = this.#row.offset;
   }
@@ -128,7 +131,7 @@ export class CompactionPass {
       this.reached =
         keysReached + (offset - keysReached) * Math.min(1, (next - first) / (to - first));
     }
-    // Whoever waits for the pass expects the old files to be gone.
+    // Callers that wait for the pass expect the old files to be deleted.
     if (replica.logs.has(log) && replica.logs.at(log).generation !== generation) {
       await replica.checkpoint(true);
     }
@@ -137,7 +140,7 @@ export class CompactionPass {
     await rewriter.change({ type: "passed", log, offset, tombstoneOffset, passes });
   }
 
-  /** @returns The last round. It ends at `to`, unless even the marks don't fit in memory. */
+  /** @returns The last round. It ends at `to`, unless the offset bitmap runs out of memory too. */
   async #readInRounds(to: number): Promise<Round> {
     for (let from = this.#row.offset; ;) {
       const { keys, offset } = await this.#readKeys({ from, to });
@@ -153,7 +156,7 @@ export class CompactionPass {
 
   async #readKeys(range: Range): Promise<Round> {
     const { replica, memoryBytes } = this.#parts;
-    const bytesMax = memoryBytes * (1 - marksShare);
+    const bytesMax = memoryBytes * (1 - bitmapShare);
     const keyBytes = replica.logs.bytesOf(this.#log);
     const count = Math.min(range.to - range.from, keyBytes);
     const keys = new KeyOffsets({ bytesMax, count, keyBytes }, replica.appliedIndex);
@@ -223,11 +226,11 @@ export class CompactionPass {
 
 function tombstoneRuleOf(config: Readonly<Record<string, string>>): TombstoneRule {
   if (config["cleanup.policy"]?.includes("compact") === true) return "none";
-  // Kafka's records have no time of their own there, so they look like ours.
+  // With LogAppendTime, Kafka records have no timestamp of their own, so they look like ours.
   return config["message.timestamp.type"] === "LogAppendTime" ? "json-null" : "json-null-or-empty";
 }
 
-/** Kafka's programs store empty values that mean something. Only their records have details. */
+/** Kafka applications use empty values as data. Only their records have detail attributes. */
 function isTombstone(records: Buffer, position: number, rule: TombstoneRule): boolean {
   const attributes = present(records[position + 4], "a record has attributes");
   if ((attributes & recordAttributes.isNull) !== 0) return true;

@@ -44,7 +44,7 @@ interface Goal {
   readonly sinceMs: number;
 }
 
-/** The records below `oldEnd` are `ageMs` old. Those below `end` were there at `sinceMs`. */
+/** The records below `oldEnd` are at least `ageMs` old. Those below `end` existed at `sinceMs`. */
 interface Age {
   readonly ageMs: number;
   readonly oldEnd: number;
@@ -52,7 +52,7 @@ interface Age {
   readonly sinceMs: number;
 }
 
-/** With two, the long pass of a large log doesn't hold up all others. They share the memory. */
+/** Two passes run at once, so that a large log doesn't block all others. They share the memory. */
 const passesMax = 2;
 /** A log is checked this long after an append, and after a pass. */
 const intervalMs = 1000;
@@ -72,8 +72,8 @@ export function bytesBetween({ logs }: Replica, log: number, from: number, to: n
 
 export class Compactor {
   readonly #parts: CompactorParts;
-  readonly #chores: LogScheduler;
-  /** Ends the watching of each compacted log. */
+  readonly #scheduler: LogScheduler;
+  /** The unsubscribe function for each compacted log. */
   readonly #watched = new Map<number, () => void>();
   readonly #goals = new Map<number, Goal>();
   readonly #ages = new Map<number, Age>();
@@ -83,7 +83,7 @@ export class Compactor {
 
   constructor(parts: CompactorParts) {
     this.#parts = { ...parts, memoryBytes: parts.memoryBytes / passesMax };
-    this.#chores = new LogScheduler({
+    this.#scheduler = new LogScheduler({
       ...parts,
       concurrency: passesMax,
       run: async (log) => this.#check(log),
@@ -97,9 +97,9 @@ export class Compactor {
   follow(log: number): void {
     const { replica } = this.#parts;
     if (replica.state.cleaning.settingsOf(log).compact) {
-      const appended = (): void => this.#chores.plan(log, intervalMs);
+      const appended = (): void => this.#scheduler.plan(log, intervalMs);
       if (!this.#watched.has(log)) this.#watched.set(log, replica.onApplied(appended, log));
-      this.#chores.plan(log, 0);
+      this.#scheduler.plan(log, 0);
       return;
     }
     this.#watched.get(log)?.();
@@ -117,7 +117,10 @@ export class Compactor {
     return end;
   }
 
-  /** Timestamps never fall. After a clock was ahead, only this leader's own wait shows an age. */
+  /**
+   * Measures the age of records by this leader's monotonic clock. Timestamps never decrease, so
+   * they don't show a record's age after a clock has been ahead.
+   */
   #agedEnd(log: number, ageMs: number): number {
     const { replica, clock } = this.#parts;
     const age = this.#ages.get(log);
@@ -135,7 +138,7 @@ export class Compactor {
     if (to > Math.max(from, goal?.to ?? 0)) {
       this.#goals.set(log, { from, sinceMs: this.#parts.clock.now(), ...goal, to });
     }
-    this.#chores.plan(log, 0);
+    this.#scheduler.plan(log, 0);
   }
 
   /** True if nothing below an offset waits for a pass. */
@@ -156,8 +159,8 @@ export class Compactor {
   troubleOf(log: number): { readonly dueMs: number; readonly error: string | undefined } {
     const nowMs = this.#parts.clock.now();
     const goalMs = nowMs - (this.#goals.get(log)?.sinceMs ?? nowMs);
-    const dueMs = Math.round(Math.max(goalMs, this.#chores.waitingMs(log)));
-    return { dueMs, error: this.#chores.errorOf(log) };
+    const dueMs = Math.round(Math.max(goalMs, this.#scheduler.waitingMs(log)));
+    return { dueMs, error: this.#scheduler.errorOf(log) };
   }
 
   #dirtyFrom(log: number): number {
@@ -171,7 +174,7 @@ export class Compactor {
     try {
       return this.#watched.has(log) ? await this.#compactIfDue(log) : Infinity;
     } catch (error) {
-      // Both have led to a call of `follow`.
+      // In both cases, `follow` has already been called.
       if (error instanceof SettingsChanged || !this.#watched.has(log)) return Infinity;
       throw error;
     }

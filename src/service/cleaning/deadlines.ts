@@ -10,14 +10,16 @@ const futureCountMax = 100_000;
 
 export class Deadlines {
   readonly nowMs: () => number;
-  /** When this leader first saw each stored time that was still to come. */
+  /** When this leader first saw each stored timestamp that was in the future. */
   readonly #future = new Map<number, number>();
 
   constructor(nowMs: () => number) {
     this.nowMs = nowMs;
   }
 
-  /** When something happened. A clock that was ahead must not put work off until its date. */
+  /**
+   * Clamps a future timestamp to when it was first seen, so that a fast clock can't postpone work.
+   */
   believed(atMs: number): number {
     const nowMs = this.nowMs();
     const seenMs = Math.min(this.#future.get(atMs) ?? atMs, nowMs);

@@ -1,5 +1,5 @@
 /**
- * Which events an erasure in a log of jobs covers, in the cases that its key alone doesn't decide.
+ * Decides which job events an erasure in a log of jobs covers, if the key alone isn't enough.
  *
  * The state machine copies each tombstone to the logs of events that it knows (ADR-0094). But a log
  * that was restored on its own is unknown until a queue names it. And the events of a job without a

@@ -1,7 +1,7 @@
 /**
- * Takes the records of erased keys out of their logs, and later the tombstones, for one term of a
- * leader. One pass serves all erasures of a log that wait. After passes have rewritten much of a
- * log, the next one waits for more erasures. Logs take turns, segment by segment (ADR-0062).
+ * Removes the records of erased keys from their logs, and later the tombstones, for one term of a
+ * leader. One pass handles all pending erasures of a log. Once passes have rewritten much of a log,
+ * the next one waits to batch more erasures. Logs take turns, segment by segment (ADR-0062).
  *
  * If a segment can't be read or replaced, only the erasures that may have a record in it wait. The
  * pass goes on with the others, and fails at its end, so that it's repeated.
@@ -47,18 +47,18 @@ const erasuresMax = 10_000;
 const keysBytesMax = 4 * 1024 * 1024;
 /** Each pass holds its keys in memory. */
 const passesMax = 16;
-/** A pass waits this long for each erasure that it has gathered, because more are then likely. */
+/** The batching delay grows with each pending erasure, because more are then likely to follow. */
 const gatherMs = { each: 5000, most: 60_000 };
-/** A check reads all erasures of its log, so it waits 1 ms for this many, and new ones share it. */
+/** A check reads all erasures of its log. To batch new ones, it's delayed by 1 ms per this many. */
 const erasuresPerMs = 100;
-/** Fewer bytes aren't worth a wait. */
+/** Erasures aren't delayed for batching until recent passes have rewritten this many bytes. */
 const gatherBytesMin = 1024 * 1024;
 
-/** The erasures that a pass serves. */
+/** The erasures that one pass handles. */
 interface Wanted {
-  /** Of their tombstones, rising. */
+  /** The offsets of their tombstones, in ascending order. */
   readonly offsets: number[];
-  /** The newest tombstone of each key. The map has the keys as `eachKey` gives them. */
+  /** The offset of each key's newest tombstone. `rawKeys` has the keys in the form of `eachKey`. */
   readonly keys: KeyOffsets;
   readonly rawKeys: Map<string, number>;
   /** The key of each tombstone, by its offset. */
@@ -67,7 +67,7 @@ interface Wanted {
   trimmedOffset: number;
 }
 
-/** One check of a log, with the failures that it has passed over. */
+/** One check of a log, with the errors of the segments that it has skipped. */
 interface Pass {
   readonly log: number;
   readonly faults: unknown[];
@@ -75,17 +75,19 @@ interface Pass {
 
 export class Eraser {
   readonly #parts: EraserParts;
-  readonly #chores: LogScheduler;
-  /** A plan can hold a whole segment in memory. */
+  readonly #scheduler: LogScheduler;
+  /** Limits concurrent rewrite plans, because each can hold a whole segment in memory. */
   readonly #planning = new Semaphore({ placesMax: 2, waitingMax: passesMax });
-  /** For each log: what passes in close succession have rewritten, and when the last one ended. */
+  /**
+   * For each log, the bytes that its latest burst of passes rewrote, and when the last one ended.
+   */
   readonly #recent = new Map<number, { readonly bytes: number; readonly endMs: number }>();
-  /** By log of events and log of jobs: the last missed erasure that was carried out. */
+  /** For each pair of event log and job log, the offset of the last erasure that `#catchUp` did. */
   readonly #caughtUp = new Map<string, number>();
 
   constructor(parts: EraserParts) {
     this.#parts = parts;
-    this.#chores = new LogScheduler({
+    this.#scheduler = new LogScheduler({
       ...parts,
       concurrency: passesMax,
       groupOf: (log) => parts.replica.state.logTable.firstPartitionOf(log),
@@ -96,23 +98,23 @@ export class Eraser {
   /** Call this for each log at the start, and when it has a new erasure or other settings. */
   follow(log: number): void {
     const { size } = this.#parts.replica.state.cleaning.erasuresOf(log);
-    if (size > 0) this.#chores.plan(log, Math.floor(size / erasuresPerMs));
+    if (size > 0) this.#scheduler.plan(log, Math.floor(size / erasuresPerMs));
     else this.#recent.delete(log);
   }
 
   /** Why the last pass over a log has failed, if it has. */
   errorOf(log: number): string | undefined {
-    return this.#chores.errorOf(log);
+    return this.#scheduler.errorOf(log);
   }
 
   /** True while a log's next pass waits for more erasures. */
   isGathering(log: number): boolean {
-    const startMs = this.#startOf(this.#freshIn(log));
+    const startMs = this.#startOf(this.#pendingIn(log));
     return startMs < Infinity && startMs > this.#parts.dates.nowMs();
   }
 
   /** The erasures that the next pass serves. */
-  #freshIn(log: number): ErasureRow[] {
+  #pendingIn(log: number): ErasureRow[] {
     const rows = [...this.#parts.replica.state.cleaning.erasuresOf(log).values()];
     return rows.filter(({ removed, purged }) => !removed && !purged).slice(0, erasuresMax);
   }
@@ -131,11 +133,11 @@ export class Eraser {
       [...replica.state.cleaning.erasuresOf(log).values()].filter(
         ({ purged }) => purged === undefined,
       );
-    const fresh = (): ErasureRow[] => this.#freshIn(log);
+    const pending = (): ErasureRow[] => this.#pendingIn(log);
     const pass: Pass = { log, faults: [] };
     let tried = new Set<number>();
     try {
-      if (this.#startOf(fresh()) <= dates.nowMs()) await this.#removeRecords(pass, fresh());
+      if (this.#startOf(pending()) <= dates.nowMs()) await this.#removeRecords(pass, pending());
       if (replica.state.restored !== undefined)
         for (const events of eventLogsIn(replica.state, log))
           await this.#catchUp(log, events, open());
@@ -144,7 +146,7 @@ export class Eraser {
     } catch (error) {
       if (!(error instanceof SettingsChanged) && replica.logs.has(log)) throw error;
     }
-    const startMs = this.#startOf(fresh());
+    const startMs = this.#startOf(pending());
     // A tombstone that was tried and is still there waits for an earlier one.
     const nextMs = open()
       .filter(({ offset }) => !tried.has(offset))
@@ -183,7 +185,7 @@ export class Eraser {
         wanted,
         await collidingKeysIn(replica, log, wanted.keyAt),
       );
-      const failed = await this.#rewrite(pass, await this.#placesOf(log, wanted), choice, from);
+      const failed = await this.#rewrite(pass, await this.#rangesOf(log, wanted), choice, from);
       offsets = failed ? await this.#unaffectedBy(failed, wanted) : wanted.offsets;
       from = failed?.endOffset ?? Infinity;
     }
@@ -200,14 +202,14 @@ export class Eraser {
   #choiceFor(
     log: number,
     { keys, keyAt, trimmedOffset }: Wanted,
-    namesakes: ReadonlySet<string>,
+    collidingKeys: ReadonlySet<string>,
   ): Choice {
     const tombstones = new Set(this.#parts.replica.state.cleaning.erasuresOf(log).keys());
     const judge = (offset: number, records: Buffer, position: number): Verdict => {
       const isOfKey = hasKeyAt(records, position) && keys.get(records, position) > offset;
       const key =
-        isOfKey && namesakes.size > 0 ? keyAt.get(keys.get(records, position)) : undefined;
-      if (key !== undefined && namesakes.has(key) && key === jobNameAt(records, position))
+        isOfKey && collidingKeys.size > 0 ? keyAt.get(keys.get(records, position)) : undefined;
+      if (key !== undefined && collidingKeys.has(key) && key === jobNameAt(records, position))
         return "keep";
       return (isOfKey || offset < trimmedOffset) && !tombstones.has(offset) ? "remove" : "keep";
     };
@@ -235,8 +237,8 @@ export class Eraser {
         return erasure && isEventBefore(erasure, records, at) ? "purge" : "keep";
       };
       const rawKeys = new Map([...wanted.rawKeys.keys()].map((key) => [key, endOffset]));
-      const places = await this.#placesOf(events, { ...wanted, offsets: [endOffset], rawKeys });
-      await this.#rewrite({ log: events, faults }, places, { settings: {}, judge }, 0);
+      const ranges = await this.#rangesOf(events, { ...wanted, offsets: [endOffset], rawKeys });
+      await this.#rewrite({ log: events, faults }, ranges, { settings: {}, judge }, 0);
       if (faults.length > 0) throw faults[0];
       this.#caughtUp.set(pair, present(wanted.offsets.at(-1), "a tombstone was read"));
     }
@@ -274,7 +276,7 @@ export class Eraser {
       keyAt: new Map(),
       trimmedOffset: 0,
     };
-    /** A read of the bucket takes long to fail, so each object gets only one. */
+    /** A bucket read takes long to fail, so skip the rest of an object after one failure. */
     let readableFrom = 0;
     for (const offset of offsets) {
       if (offset < readableFrom) continue;
@@ -284,7 +286,7 @@ export class Eraser {
       try {
         [batch] = isTrimmed ? [] : await logs.at(log).read(offset, 1);
       } catch (error) {
-        const { endOffset, isEvicted } = this.#passOver(pass, offset, error);
+        const { endOffset, isEvicted } = this.#skipSegment(pass, offset, error);
         if (isEvicted === true) readableFrom = endOffset;
         continue;
       }
@@ -302,15 +304,15 @@ export class Eraser {
     return wanted;
   }
 
-  /** The ranges of offsets that may have records of the keys, by their start. */
-  async #placesOf(log: number, { offsets, rawKeys }: Wanted): Promise<OffsetRange[]> {
+  /** The offset ranges that may have records of the keys, sorted by their start. */
+  async #rangesOf(log: number, { offsets, rawKeys }: Wanted): Promise<OffsetRange[]> {
     const { replica } = this.#parts;
     const { logs } = replica;
     const end = present(offsets.at(-1), "a pass serves an erasure");
     if (!keepsKeys(replica, log)) return [{ from: 0, to: end }];
     const index = await replica.keys.open(log);
     await index.reach(end);
-    /** One record in each segment, by where the segment ends. */
+    /** One matching record per segment, keyed by the segment's end offset. */
     const found = new Map<number, OffsetRange>();
     for (const [rawKey, to] of rawKeys) {
       for (let from = logs.boundsOf(log).startOffset; from < to;) {
@@ -329,7 +331,7 @@ export class Eraser {
     return [trimmed, ...found.values()].sort((one, other) => one.from - other.from);
   }
 
-  /** Removes the expired ones of these erasures' tombstones. @returns Those that it has tried. */
+  /** Removes the expired tombstones of these erasures. @returns The offsets that it tried. */
   async #removeTombstones(pass: Pass, open: readonly ErasureRow[]): Promise<Set<number>> {
     const { replica, rewriter, dates } = this.#parts;
     const { log } = pass;
@@ -339,25 +341,25 @@ export class Eraser {
     const tried = new Set(offsets);
     const staying = open.find(({ offset }) => !tried.has(offset))?.offset;
     if (staying !== undefined)
-      offsets = await this.#passing(pass, offsets, { from: staying, to: staying + 1 });
+      offsets = await this.#removableDespite(pass, offsets, { from: staying, to: staying + 1 });
     for (let from = 0; ;) {
       const going = new Set(offsets);
-      const places = offsets.map((offset) => ({ from: offset, to: offset + 1 }));
+      const ranges = offsets.map((offset) => ({ from: offset, to: offset + 1 }));
       const judge = (offset: number): Verdict => (going.has(offset) ? "purge" : "keep");
-      const failed = await this.#rewrite(pass, places, { settings: { tombstoneMs }, judge }, from);
+      const failed = await this.#rewrite(pass, ranges, { settings: { tombstoneMs }, judge }, from);
       if (failed === undefined) break;
       from = failed.endOffset;
-      offsets = await this.#passing(pass, offsets, { from: failed.baseOffset, to: from });
+      offsets = await this.#removableDespite(pass, offsets, { from: failed.baseOffset, to: from });
     }
     if (offsets.length > 0) await rewriter.change({ type: "purged", log, offsets });
     return tried;
   }
 
   /**
-   * The tombstones that may go while those at a place stay: the earlier ones, and each later one
-   * that is the first record of its key from that place on.
+   * The tombstones that may be removed although those in the range remain: all earlier ones, and
+   * each later one that is the first record of its key since the range's start.
    */
-  async #passing(
+  async #removableDespite(
     pass: Pass,
     offsets: readonly number[],
     { from, to }: OffsetRange,
@@ -376,13 +378,13 @@ export class Eraser {
    */
   async #rewrite(
     pass: Pass,
-    places: readonly OffsetRange[],
+    ranges: readonly OffsetRange[],
     choice: Choice,
     start: number,
   ): Promise<SegmentRef | undefined> {
     let next = start;
     try {
-      for (const { from, to } of places) {
+      for (const { from, to } of ranges) {
         for (next = Math.max(next, from); next < to;) {
           next = await this.#planning.run(undefined, async () =>
             this.#parts.rewriter.rewriteAt(pass.log, next, choice),
@@ -391,12 +393,17 @@ export class Eraser {
       }
       return undefined;
     } catch (error) {
-      return this.#passOver(pass, next, error);
+      return this.#skipSegment(pass, next, error);
     }
   }
 
-  /** @returns The segment with this offset. @throws The error, unless only that segment has it. */
-  #passOver({ log, faults }: Pass, offset: number, error: unknown): SegmentRef {
+  /**
+   * Records an error, so that the pass can skip the failed segment.
+   *
+   * @returns The segment with this offset.
+   * @throws The error, unless it affects only that segment.
+   */
+  #skipSegment({ log, faults }: Pass, offset: number, error: unknown): SegmentRef {
     const { replica, signal } = this.#parts;
     if (signal.aborted || !replica.logs.has(log)) throw error;
     const segment = segmentWith(replica.logs.stateOf(log).segments, offset);

@@ -1,7 +1,7 @@
 /**
- * Says how far erasures have come, and what each one waits for.
+ * Reports the progress of erasures, and what each one is waiting for.
  *
- * The replicated state has the step. What a step waits for is known only to the leader.
+ * The replicated state records the current step. Only the leader knows what blocks it.
  */
 import { erasureStates } from "../../common/api/removal.js";
 import type { Erasure } from "../../common/api/removal.js";
@@ -92,9 +92,9 @@ function erasedWith(logTable: Replica["state"]["logTable"], log: number): number
 }
 
 /**
- * Returns a function that describes the erasures of a log. In the first partition of a topic, an
- * erasure has got only as far as the earlier ones in the other partitions. The same holds for the
- * logs of events.
+ * Returns a function that describes the erasures of a log. An erasure in a topic's first partition
+ * is never reported as further along than the earlier erasures in the other partitions, or in the
+ * logs of job events.
  */
 export function describeErasures(
   replica: Replica,
@@ -146,10 +146,10 @@ export function cursorsBefore(
       offset: cursor.log === log ? unseen.offset : 0,
     };
   });
-  type Place = Pick<ErasureRow, "index" | "offset">;
-  const compare = (one: Place, other: Place): number =>
+  type Position = Pick<ErasureRow, "index" | "offset">;
+  const compare = (one: Position, other: Position): number =>
     one.index - other.index || one.offset - other.offset;
-  const slowest = new Map<string, Place>();
+  const slowest = new Map<string, Position>();
   for (const cursor of behind.sort(compare)) {
     if (slowest.size < cursorNamesMax && !slowest.has(cursor.name))
       slowest.set(cursor.name, cursor);
@@ -190,7 +190,7 @@ export function erasingFacts(
   };
 }
 
-/** A setting can put a time beyond what a `Date` holds. */
+/** Caps the time, because a large setting can push it beyond the range of `Date`. */
 function timeText(ms: number): string {
   return new Date(Math.min(ms, Date.UTC(9999, 11, 31))).toISOString();
 }

@@ -43,7 +43,11 @@ export class KeyOffsets {
     this.#seed = seed | 0;
   }
 
-  /** Notes the key of the record at a position. @returns False if there is no room for it. */
+  /**
+   * Stores an offset for the key of the record at a position.
+   *
+   * @returns False if the table is full.
+   */
   set(records: Buffer, position: number, offset: number): boolean {
     const slot = this.#slotOf(records, position + recordHeaderBytes);
     if (this.#slots[slot] === 0) {

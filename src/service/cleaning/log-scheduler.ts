@@ -15,11 +15,11 @@ export interface LogSchedulerParts {
   /** Aborts when the term ends. */
   readonly signal: AbortSignal;
   readonly concurrency: number;
-  /** Logs of the same group share two places, so that a large group leaves room for the others. */
+  /** At most two logs of a group run at once, so that a large group can't starve the others. */
   readonly groupOf?: (log: number) => number;
-  /** @returns The time until the chore should run again, or Infinity if nothing is due. */
+  /** @returns The time until the log's task should run again, or Infinity if nothing is due. */
   readonly run: (log: number) => Promise<number>;
-  /** Gets the result of each run. A chore that has failed is tried again. */
+  /** Receives the result of each run. A failed run is retried. */
   readonly task: Task;
 }
 
@@ -27,90 +27,90 @@ interface LogTask {
   /** By the monotonic clock. */
   dueMs: number;
   timer: Timer | undefined;
-  /** Set from when it's due until it has ended. */
+  /** True from when the task is due until its run ends. */
   isActive: boolean;
-  /** Since when it waits for a place. */
+  /** When the task started to wait for a permit. */
   waitsSinceMs: number | undefined;
   /** True during the pause after a failure. */
   isPaused: boolean;
 }
 
-/** The cluster's time may be corrected, so no wait for a date is longer than this. */
+/** Delays are capped at this, because the cluster's time may be corrected meanwhile. */
 const waitMsMax = 5 * 60_000;
-const groupPlaces = { placesMax: 2, waitingMax: Infinity };
+const groupPermits = { placesMax: 2, waitingMax: Infinity };
 const retry = { firstMs: 500, maxMs: 30_000 };
 
 export class LogScheduler {
   readonly #parts: LogSchedulerParts;
-  readonly #chores = new Map<number, LogTask>();
-  readonly #places: Semaphore;
-  /** The groups with active chores, and how many each has. */
+  readonly #logTasks = new Map<number, LogTask>();
+  readonly #permits: Semaphore;
+  /** The groups with active tasks, and how many each has. */
   readonly #groups = new Map<number, { readonly places: Semaphore; count: number }>();
 
   constructor(parts: LogSchedulerParts) {
     this.#parts = parts;
-    this.#places = new Semaphore({ placesMax: parts.concurrency, waitingMax: Infinity });
+    this.#permits = new Semaphore({ placesMax: parts.concurrency, waitingMax: Infinity });
     parts.signal.addEventListener("abort", () => {
-      for (const { timer } of this.#chores.values()) timer?.cancel();
+      for (const { timer } of this.#logTasks.values()) timer?.cancel();
     });
   }
 
-  /** Why a log's chore has failed, if its last run has. */
+  /** The error of a log's last run, if it failed. */
   errorOf(log: number): string | undefined {
     return this.#parts.task.errorOf(log)?.message;
   }
 
-  /** How long a log's chore has been waiting for those of other logs. */
+  /** How long a log's task has been waiting for those of other logs. */
   waitingMs(log: number): number {
     const nowMs = this.#parts.clock.now();
-    return nowMs - (this.#chores.get(log)?.waitsSinceMs ?? nowMs);
+    return nowMs - (this.#logTasks.get(log)?.waitsSinceMs ?? nowMs);
   }
 
-  /** Runs a log's chore after this time at the latest, unless it has to pause after an error. */
+  /** Schedules a log's task to run within `afterMs`, unless it's backing off after an error. */
   plan(log: number, afterMs: number): void {
-    const chore = this.#chores.get(log) ?? {
+    const logTask = this.#logTasks.get(log) ?? {
       dueMs: Infinity,
       timer: undefined,
       isActive: false,
       waitsSinceMs: undefined,
       isPaused: false,
     };
-    this.#chores.set(log, chore);
+    this.#logTasks.set(log, logTask);
     const dueMs = this.#parts.clock.now() + Math.min(afterMs, waitMsMax);
-    if (dueMs >= chore.dueMs || chore.isPaused) return;
-    chore.dueMs = dueMs;
-    if (!chore.isActive) this.#wait(log, chore);
+    if (dueMs >= logTask.dueMs || logTask.isPaused) return;
+    logTask.dueMs = dueMs;
+    if (!logTask.isActive) this.#wait(log, logTask);
   }
 
-  #wait(log: number, chore: LogTask): void {
+  #wait(log: number, logTask: LogTask): void {
     const { clock, signal } = this.#parts;
-    chore.timer?.cancel();
+    logTask.timer?.cancel();
     if (signal.aborted) return;
-    chore.timer = clock.setTimer(Math.max(0, Math.ceil(chore.dueMs - clock.now())), () => {
-      assert(!chore.isActive, "a chore never runs twice at once");
-      [chore.isActive, chore.waitsSinceMs] = [true, clock.now()];
-      void this.#runInTurn(log, chore);
+    logTask.timer = clock.setTimer(Math.max(0, Math.ceil(logTask.dueMs - clock.now())), () => {
+      assert(!logTask.isActive, "a chore never runs twice at once");
+      [logTask.isActive, logTask.waitsSinceMs] = [true, clock.now()];
+      void this.#runWithPermit(log, logTask);
     });
   }
 
-  async #runInTurn(log: number, chore: LogTask): Promise<void> {
+  async #runWithPermit(log: number, logTask: LogTask): Promise<void> {
     const id = this.#parts.groupOf?.(log) ?? log;
-    const group = this.#groups.get(id) ?? { places: new Semaphore(groupPlaces), count: 0 };
+    const group = this.#groups.get(id) ?? { places: new Semaphore(groupPermits), count: 0 };
     this.#groups.set(id, group);
     group.count += 1;
     await group.places.run(undefined, async () =>
-      this.#places.run(undefined, async () => this.#run(log, chore)),
+      this.#permits.run(undefined, async () => this.#run(log, logTask)),
     );
     group.count -= 1;
     if (group.count === 0) this.#groups.delete(id);
   }
 
   /** Never rejects. */
-  async #run(log: number, chore: LogTask): Promise<void> {
+  async #run(log: number, logTask: LogTask): Promise<void> {
     const { clock, signal, run, task } = this.#parts;
-    chore.dueMs = Infinity;
-    chore.waitsSinceMs = undefined;
-    chore.isPaused = false;
+    logTask.dueMs = Infinity;
+    logTask.waitsSinceMs = undefined;
+    logTask.isPaused = false;
     try {
       signal.throwIfAborted();
       const afterMs = await run(log);
@@ -119,11 +119,11 @@ export class LogScheduler {
     } catch (error) {
       if (signal.aborted) return;
       task.failed(error, log);
-      chore.isPaused = true;
-      chore.dueMs = clock.now() + task.pauseMs(retry, log);
+      logTask.isPaused = true;
+      logTask.dueMs = clock.now() + task.pauseMs(retry, log);
     }
-    chore.isActive = false;
-    if (chore.dueMs < Infinity) this.#wait(log, chore);
-    else this.#chores.delete(log);
+    logTask.isActive = false;
+    if (logTask.dueMs < Infinity) this.#wait(log, logTask);
+    else this.#logTasks.delete(log);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A set of offsets, with a bit for each, within a limit of memory. The bits are in pages, because a
- * log's holes can span billions of offsets.
+ * A sparse bitmap of offsets with a memory limit. It allocates pages on demand, because a log's
+ * holes can span billions of offsets.
  */
 const pageBytes = 4096;
 const pageOffsets = 8 * pageBytes;

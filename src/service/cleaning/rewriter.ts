@@ -25,7 +25,7 @@ import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { isDamage } from "../../storage/damage.js";
 import type { Offloading } from "../bucket/offloading.js";
 
-/** With `purge`, the record is a tombstone that no newer record of its key stands in for. */
+/** `purge` removes a tombstone that no newer record of its key supersedes. */
 export type Verdict = "keep" | "remove" | "purge";
 
 /** Which records to remove. */
@@ -40,7 +40,7 @@ export interface Choice {
 
 interface Plan {
   readonly change: RewriteChange;
-  /** False if further records have to go in another rewrite. */
+  /** False if another rewrite is needed to remove the remaining records. */
   readonly isWhole: boolean;
   /** The frames of the new segment, only if the old ones are evicted. */
   readonly kept: Buffer[] | undefined;
@@ -62,8 +62,8 @@ const jobChangesMax = 100_000;
 const inputsMax = 64;
 /** Records are read this many at a time, and each costs this much in the units of `WorkBudget`. */
 const [sliceCount, recordWork] = [4096, 1 / 32];
-/** The rate and the budget are asked after this many bytes, or this much work. */
-const [paceBytes, paceWork] = [256 * 1024, 100];
+/** The rate limit and the work budget are charged after this many bytes, or this much work. */
+const [throttleBytes, throttleWork] = [256 * 1024, 100];
 /** Appends may take only half of the rate, because they also add to the work of compaction. */
 const shareMin = 1 / 2;
 
@@ -73,7 +73,7 @@ export class Rewriter {
   /** The plans that are under way, by log. They never reject. */
   readonly #planning = new Map<number, Promise<unknown>>();
   readonly #busyLogs = new Set<number>();
-  /** A node stops applying entries while it has two rewrites to write. */
+  /** Serializes rewrites, because a node stops applying entries while it has two to write. */
   readonly #writing = new Semaphore({ placesMax: 1, waitingMax: Infinity });
   #owed = { bytes: 0, work: 0 };
 
@@ -90,14 +90,18 @@ export class Rewriter {
     return replica.change("cleaning", change, Infinity);
   }
 
-  /** Passes a batch on in parts, at the node's rate. @returns A promise if the caller must wait. */
+  /**
+   * Feeds a batch to `use` in slices, with throttling.
+   *
+   * @returns A promise if the caller must wait.
+   */
   paced(batch: RecordBatch, use: (part: RecordBatch) => void): Promise<void> | undefined {
     if (batch.count > sliceCount && !isHole(batch)) return this.#inSlices(batch, use);
     use(batch);
     const owed = this.#owed;
     owed.bytes += batch.records.length;
     owed.work += (isHole(batch) ? 1 : 4 + batch.count) * recordWork + batch.records.length / 8192;
-    return owed.bytes < paceBytes && owed.work < paceWork ? undefined : this.#pause();
+    return owed.bytes < throttleBytes && owed.work < throttleWork ? undefined : this.#pause();
   }
 
   async #inSlices(batch: RecordBatch, use: (part: RecordBatch) => void): Promise<void> {
@@ -134,9 +138,9 @@ export class Rewriter {
   }
 
   /**
-   * Like `rewriteAt`. If the disk has no room for the new segment, it first rewrites the later ones
-   * of the range, which may be outdated and need none. Their tombstones stay, because older records
-   * of their keys are still there.
+   * Like `rewriteAt`, but if the disk is too full for the new segment, it first rewrites the later
+   * segments of the range. Those may be entirely superseded, and so need no space. Their tombstones
+   * stay, because older records of their keys still exist.
    */
   async rewriteOrMakeRoom(
     log: number,
@@ -284,7 +288,7 @@ export class Rewriter {
   }
 }
 
-/** The settings that a pass has started with are no longer the log's. */
+/** Thrown if a log's settings change during a pass. */
 export class SettingsChanged extends Error {}
 
 /**

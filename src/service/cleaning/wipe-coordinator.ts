@@ -1,9 +1,9 @@
 /**
- * Tells the members when to clear their disks of removed records, and finds out when all of them
- * have, for one term of a leader (ADR-0052).
+ * Coordinates wipes, in which the members clear removed records from their disks (ADR-0052). It
+ * starts each wipe and polls until all members have finished, for one term of a leader.
  *
- * After a wipe, a member that lags needs a snapshot. So removals wait for most of an hour, and then
- * share a wipe, unless somebody waits for them.
+ * After a wipe, a lagging member needs a snapshot. So a wipe is delayed for almost an hour, to
+ * cover many removals at once, unless a caller is waiting for it.
  */
 import type { WipeState } from "../../common/api/removal.js";
 import type { Clock } from "../../common/clock.js";
@@ -21,13 +21,15 @@ export interface WipeCoordinatorParts extends Omit<PassParts, "memoryBytes"> {
 }
 
 const delayMs = 50 * 60_000;
-/** How long after a call somebody still counts as waiting. */
+/** How long a caller still counts as waiting after its last call. */
 const hurryMs = 60_000;
 /** While some member hasn't finished a wipe, the next one waits at least this long. */
 const spacingMs = 10_000;
-/** The members are asked again after a share of the time so far, within these limits. */
+/** The polling interval is a fraction of the time since the wipe started, within these limits. */
 const askMs = { least: 100, share: 1 / 8, most: 10_000 };
-/** How often and how long a wipe that is due waits for a member that may be restarting. */
+/**
+ * The polling interval and the timeout while a due wipe waits for a member that may be restarting.
+ */
 const restartMs = { check: 500, most: 60_000 };
 
 const obstacleTexts: Readonly<Record<string, string>> = {
@@ -43,9 +45,9 @@ export class WipeCoordinator {
   /** The members that haven't finished the last wipe, each with the reason. */
   laggards: readonly string[] = [];
   readonly #parts: WipeCoordinatorParts;
-  readonly #chores: LogScheduler;
+  readonly #scheduler: LogScheduler;
   #hurriedUntilMs = -Infinity;
-  /** When the last wipe began, or else the term. */
+  /** When the last wipe started. Initially, the start of the term. */
   #wipedMs: number;
   /** Since when the next wipe has been due. */
   #dueSinceMs: number | undefined;
@@ -53,17 +55,21 @@ export class WipeCoordinator {
   constructor(parts: WipeCoordinatorParts) {
     this.#parts = parts;
     this.#wipedMs = parts.clock.now();
-    this.#chores = new LogScheduler({ ...parts, concurrency: 1, run: async () => this.#check() });
+    this.#scheduler = new LogScheduler({
+      ...parts,
+      concurrency: 1,
+      run: async () => this.#check(),
+    });
   }
 
   /** Call this at the start, and when something was removed. */
   follow(): void {
     if (this.#parts.replica.state.cleaning.wipes.wantedMs !== undefined || this.#isAwaited) {
-      this.#chores.plan(0, 0);
+      this.#scheduler.plan(0, 0);
     }
   }
 
-  /** Notes that somebody waits for an erasure. */
+  /** Brings wipes forward, because a caller is waiting for an erasure. */
   hurry(): void {
     const nowMs = this.#parts.clock.now();
     const isNews = nowMs > this.#hurriedUntilMs;

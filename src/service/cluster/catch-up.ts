@@ -1,5 +1,5 @@
 /**
- * Whether this node has caught up, and what descriptions of logs and cursors wait for if it hasn't.
+ * Tracks whether this node has caught up, and decides when lookups of logs and cursors must wait.
  *
  * A node starts with the state of its last checkpoint. It applies the rest of its Raft log only
  * once a leader has said that those entries are committed. Until then, it knows less than it has
@@ -17,7 +17,7 @@ const leaderBehindMax = 1000;
  * In election timeouts: how far a follower may be behind its leader, and how long a node that has
  * just started expects a leader.
  */
-const patienceTimeouts = 5;
+const graceTimeouts = 5;
 const mebibyte = 1024 * 1024;
 
 export interface CatchUpParts {
@@ -32,9 +32,9 @@ export interface CatchUpParts {
 
 export class CatchUp {
   readonly #parts: CatchUpParts;
-  readonly #patienceMs: number;
+  readonly #graceMs: number;
   readonly #startMs: number;
-  /** The end of the Raft log at the start. */
+  /** The last index of the Raft log at startup. */
   readonly #foundIndex: number;
   #wasDone = false;
   /** Undefined while this node knows a leader. */
@@ -42,7 +42,7 @@ export class CatchUp {
 
   constructor(parts: CatchUpParts) {
     this.#parts = parts;
-    this.#patienceMs = patienceTimeouts * parts.electionTimeoutMs;
+    this.#graceMs = graceTimeouts * parts.electionTimeoutMs;
     this.#startMs = parts.clock.now();
     this.#foundIndex = parts.replica.status().lastIndex;
     // The replica calls back before it has noted the leader's commit index in the same message.
@@ -79,12 +79,10 @@ export class CatchUp {
     const { replica } = this.#parts;
     // Until it commits an entry of its own term, a new leader's commit index may be far too low.
     if (!this.#hasLeader || !replica.hasAppliedInTerm) return false;
-    return replica.isLeader
-      ? this.entriesLeft < leaderBehindMax
-      : replica.lag.ms <= this.#patienceMs;
+    return replica.isLeader ? this.entriesLeft < leaderBehindMax : replica.lag.ms <= this.#graceMs;
   }
 
-  /** Why this follower can't keep up until it gets more room; undefined if it can. */
+  /** Why a lack of disk space keeps this follower from catching up; undefined if it doesn't. */
   get obstacle(): string | undefined {
     const { replica, shortage } = this.#parts;
     if (replica.isLeader) return undefined;
@@ -105,7 +103,7 @@ export class CatchUp {
    */
   get lagMs(): number {
     const { replica, clock } = this.#parts;
-    // A leader may have replaced entries that the node found, but that weren't committed.
+    // A leader may have overwritten uncommitted entries that the node had at startup.
     const foundIndex = Math.min(this.#foundIndex, replica.status().lastIndex);
     if (replica.appliedIndex < foundIndex) return Infinity;
     return Math.max(replica.lag.ms, clock.now() - (this.#leaderlessSinceMs ?? Infinity));
@@ -124,7 +122,7 @@ export class CatchUp {
   async beforeLookup(): Promise<void> {
     const { replica, clock, confirm } = this.#parts;
     if (this.isDone) return;
-    const timeoutMs = this.#startMs + this.#patienceMs - clock.now();
+    const timeoutMs = this.#startMs + this.#graceMs - clock.now();
     if (!this.#hasLeader && this.lagMs === Infinity && timeoutMs > 0) {
       const subscribe = (end: () => void): (() => void) =>
         replica.onChange(() => {
@@ -154,7 +152,7 @@ export class CatchUp {
     const { replica, clock } = this.#parts;
     const { id, configuration } = replica.status();
     if (configuration.voters.length !== 1 || configuration.voters[0]?.id !== id) return;
-    const limits = { timeoutMs: this.#patienceMs, signal };
+    const limits = { timeoutMs: this.#graceMs, signal };
     while (!replica.isLeader || !replica.hasAppliedInTerm) {
       if ((await waitForCall(clock, (end) => replica.onApplied(end), limits)) !== "done") return;
     }

@@ -1,5 +1,6 @@
 /**
- * The cluster as people and nodes use it: its members, how nodes join and leave, and who leads.
+ * The cluster service. It reports status and readiness, lets nodes join and leave, and transfers
+ * leadership.
  *
  * Only the leader makes changes. Other nodes pass requests on to it. Before the leader adds a node,
  * it connects to the node's address ("dials it back"). So a wrong address causes an error, instead
@@ -61,17 +62,17 @@ export interface ClusterParts {
 }
 
 /** How long a change waits for an earlier change to be committed. */
-const changePatienceMs = 8000;
+const changeTimeoutMs = 8000;
 const changeRetryMs = 50;
 
 export class Cluster implements ClusterService, ClusterChanges {
   readonly formerMembers: FormerMembers;
   readonly #parts: ClusterParts;
-  readonly #explaining: Explainer;
+  readonly #explainer: Explainer;
   readonly #departures: Departures;
   readonly #leaderStatus: LeaderStatus;
   /** The promotion of a learner that is under way because all voters are stopping. */
-  #keeping: Promise<void> | undefined;
+  #promoting: Promise<void> | undefined;
 
   constructor(parts: ClusterParts) {
     this.#parts = parts;
@@ -79,7 +80,7 @@ export class Cluster implements ClusterService, ClusterChanges {
     this.#departures = new Departures(clock);
     this.#leaderStatus = new LeaderStatus(peers, clock);
     this.formerMembers = new FormerMembers(clock, () => replica.state.restored?.recoveredFrom);
-    this.#explaining = new Explainer({
+    this.#explainer = new Explainer({
       replica,
       clock,
       peers,
@@ -176,7 +177,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       rpcAddr,
       httpAddr,
       voter,
-      // Before 0.10.0, a standby kept its mark when a recovery made it a voter.
+      // Before 0.10.0, a standby kept this flag when a recovery made it a voter.
       isStandby: !voter && member.isStandby === true,
       matchIndex,
       role: isLeader ? "leader" : voter ? "follower" : "learner",
@@ -215,7 +216,7 @@ export class Cluster implements ClusterService, ClusterChanges {
   }
 
   async explain(): Promise<Explanation> {
-    return this.#explaining.whole();
+    return this.#explainer.whole();
   }
 
   events(range: MembershipRange): MembershipPage {
@@ -223,7 +224,7 @@ export class Cluster implements ClusterService, ClusterChanges {
   }
 
   async localExplanation(): Promise<Explanation> {
-    return this.#explaining.local();
+    return this.#explainer.local();
   }
 
   async join(request: JoinRequest): Promise<JoinReceipt> {
@@ -235,14 +236,14 @@ export class Cluster implements ClusterService, ClusterChanges {
     const known = this.#find(request.member.id);
     this.#departures.cancel(request.member.id);
     if (known === undefined) {
-      const hear = this.#hearLater(request.member);
+      const updateAddress = this.#deferAddressUpdate(request.member);
       if (request.wasMember) await this.#refuseRemoved(request.member);
       await this.#dialBack(request.member);
       await this.#configure({ type: "addLearner", member: request.member }, () =>
         this.#refuseOld(request.member),
       );
       // Tells the leader the node's tags before the node connects.
-      hear();
+      updateAddress();
     } else if (hasMoved(known, request.member)) {
       await this.#refuseCopy(known, request.member);
       await this.#dialBack(request.member);
@@ -251,9 +252,9 @@ export class Cluster implements ClusterService, ClusterChanges {
       // The member is back at its configured address, but this node may still be using another
       // address that the member reported earlier.
       if (hasMoved(replica.addresses.current(known), request.member)) {
-        const hear = this.#hearLater(request.member);
+        const updateAddress = this.#deferAddressUpdate(request.member);
         await this.#dialBack(request.member);
-        hear();
+        updateAddress();
       }
       // Answer only when the membership can't be undone. Otherwise the node could be told that it's
       // a member, lose its membership, and then count as removed.
@@ -343,19 +344,19 @@ export class Cluster implements ClusterService, ClusterChanges {
     if (!isOurs || known === undefined) return;
     // If a node that runs on a copy of the member's data has already called this node, the copy's
     // address counts as the member's current address. So the configured address is compared, too.
-    const places = [known, replica.addresses.current(known)];
-    if (!places.some((place) => hasMoved(place, member))) return;
-    const hear = this.#hearLater(member);
+    const addresses = [known, replica.addresses.current(known)];
+    if (!addresses.some((address) => hasMoved(address, member))) return;
+    const updateAddress = this.#deferAddressUpdate(member);
     // Refuse a copy. Otherwise it could cast a second vote in the member's name.
     await Promise.all([this.#refuseCopy(known, member), this.#dialBack(member)]);
-    hear();
+    updateAddress();
   }
 
   /**
-   * Returns a function that notes a member's address, once it's checked. If the member connects
-   * meanwhile, that address is newer and stays: the member wouldn't tell it a second time.
+   * Returns a function that records a member's address after it's verified. If the member connects
+   * meanwhile, the newer address from that connection is kept, because it's announced only once.
    */
-  #hearLater(member: JoinRequest["member"]): () => void {
+  #deferAddressUpdate(member: JoinRequest["member"]): () => void {
     const { replica } = this.#parts;
     const before = replica.addresses.heard(member.id);
     return () => {
@@ -419,7 +420,7 @@ export class Cluster implements ClusterService, ClusterChanges {
    */
   async #configure(change: ConfigurationChange, check = (): void => undefined): Promise<void> {
     const { replica, clock } = this.#parts;
-    const deadline = clock.now() + changePatienceMs;
+    const deadline = clock.now() + changeTimeoutMs;
     for (;;) {
       try {
         check();
@@ -482,11 +483,11 @@ export class Cluster implements ClusterService, ClusterChanges {
 
   async #letLeave(id: string): Promise<void> {
     // A node that isn't a member can't leave, so nothing is remembered about it.
-    if (await this.#isOut(id)) return;
-    if (id !== this.#parts.self.id) return this.#departures.answer(this.#takeOut(id));
+    if (await this.#isRemoved(id)) return;
+    if (id !== this.#parts.self.id) return this.#departures.answer(this.#removeLeaving(id));
     await this.#departures.announce(id);
     await this.#departures.othersAnswered();
-    await this.#takeOut(id);
+    await this.#removeLeaving(id);
   }
 
   /**
@@ -496,7 +497,7 @@ export class Cluster implements ClusterService, ClusterChanges {
    *
    * @throws ProglogError unavailable, with the outcome `unknown`, while the removal can be undone.
    */
-  async #isOut(id: string): Promise<boolean> {
+  async #isRemoved(id: string): Promise<boolean> {
     if (this.#find(id) !== undefined) return false;
     try {
       await this.#settle();
@@ -509,10 +510,10 @@ export class Cluster implements ClusterService, ClusterChanges {
   }
 
   /** Removes a member that is stopping, once it's known which others are stopping too. */
-  async #takeOut(id: string): Promise<void> {
+  async #removeLeaving(id: string): Promise<void> {
     await this.#departures.announce(id);
     if (!this.#parts.replica.isLeader) throw noLeaderError(this.#parts.replica);
-    if (await this.#isOut(id)) return;
+    if (await this.#isRemoved(id)) return;
     if (this.#departures.isLeaving(id)) await this.#keepVoter();
     await this.#configure({ type: "remove", id }, () => {
       if (this.#departures.isLeaving(id)) return;
@@ -524,20 +525,20 @@ export class Cluster implements ClusterService, ClusterChanges {
   /** If all voters are stopping, promotes a learner that stays. */
   async #keepVoter(): Promise<void> {
     const sound = this.#members().filter(({ id }) => !this.#hasForgotten(id));
-    const stayers = this.#departures.stayers(sound);
-    if (stayers.some(({ voter }) => voter)) return;
+    const remaining = this.#departures.stayers(sound);
+    if (remaining.some(({ voter }) => voter)) return;
     const lagOf = ({ lag }: MemberStatus): number => lag ?? Infinity;
-    const heirs = stayers.filter(({ isStandby }) => isStandby !== true);
-    const [heir] = heirs.sort((one, other) => lagOf(one) - lagOf(other));
-    if (heir === undefined) {
+    const candidates = remaining.filter(({ isStandby }) => isStandby !== true);
+    const [successor] = candidates.sort((one, other) => lagOf(one) - lagOf(other));
+    if (successor === undefined) {
       const detail =
         "The member can't leave, because only learners that were demoted by hand would remain.";
       throw new ProglogError("unsafe-change", detail, { retryable: false });
     }
-    this.#keeping ??= this.#configure({ type: "promote", id: heir.id }).finally(() => {
-      this.#keeping = undefined;
+    this.#promoting ??= this.#configure({ type: "promote", id: successor.id }).finally(() => {
+      this.#promoting = undefined;
     });
-    await this.#keeping;
+    await this.#promoting;
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Remembers the nodes that have called this one, although a recovery has replaced their cluster
- * (ADR-0073). It only reports them. No node stops, because the recovery may have been the mistake.
+ * Tracks calls from nodes whose cluster was replaced by a recovery (ADR-0073). It only reports
+ * them, and stops no node, because the recovery itself may have been a mistake.
  */
 import type { Clock } from "../../common/clock.js";
 import type { Member } from "../../raft/index.js";

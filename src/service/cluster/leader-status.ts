@@ -1,9 +1,9 @@
 /**
- * Asks the leader for its status on behalf of any number of callers (ADR-0074).
+ * Coalesces status requests to the leader (ADR-0074).
  *
- * Clients that wait for a slow leader keep asking the other servers who leads. The leader's work
- * must not depend on their number. So callers share the question that is under way, and while
- * commits stall, they also share its answer for a second.
+ * Clients that wait for a slow leader keep asking the other servers who leads. The leader's load
+ * must not grow with their number. So callers share the request that is in flight, and while
+ * commits stall, its response is cached for a second.
  */
 import type { Clock } from "../../common/clock.js";
 import type { ClusterStatus } from "../api.js";

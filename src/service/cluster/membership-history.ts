@@ -64,7 +64,7 @@ interface Known {
 export type MembershipListener = (event: MembershipEvent) => void;
 
 const eventsMax = 1000;
-const deadLooksMin = 2;
+const deadChecksMin = 2;
 
 export class MembershipHistory {
   readonly #startedMs: number;
@@ -74,7 +74,7 @@ export class MembershipHistory {
   #nextSequence = 0;
   /** The leader at the last change, or null if there was none; undefined before the first check. */
   #leaderId: string | null | undefined;
-  #leaderlessLooks = 0;
+  #leaderlessChecks = 0;
 
   /**
    * @param startedMs Milliseconds since 1970. A new history numbers its events from 0 again, so
@@ -172,7 +172,7 @@ export class MembershipHistory {
   ): void {
     known.deadLooks = alive ? 0 : known.deadLooks + 1;
     if (known.alive === alive) return;
-    if (!alive && known.deadLooks < deadLooksMin) return;
+    if (!alive && known.deadLooks < deadChecksMin) return;
     const before = known.alive;
     Object.assign(known, { alive, aliveMs: nowMs });
     // The first check that finds out whether the member is alive causes no event.
@@ -184,9 +184,9 @@ export class MembershipHistory {
    * election, it reports nothing.
    */
   #observeLeader({ leaderId }: MembershipView, emit: Emit): void {
-    this.#leaderlessLooks = leaderId === null ? this.#leaderlessLooks + 1 : 0;
+    this.#leaderlessChecks = leaderId === null ? this.#leaderlessChecks + 1 : 0;
     if (leaderId === this.#leaderId) return;
-    if (leaderId === null && this.#leaderlessLooks < deadLooksMin) return;
+    if (leaderId === null && this.#leaderlessChecks < deadChecksMin) return;
     const isFirst = this.#leaderId === undefined;
     this.#leaderId = leaderId;
     if (!isFirst) emit("leader-changed", leaderId);

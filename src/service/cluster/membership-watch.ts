@@ -35,7 +35,7 @@ export class MembershipWatch {
     const { clock, lookMs } = this.#parts;
     if (this.#isStopped || lookMs === 0) return;
     this.#timer = setRoutineTimer(clock, lookMs, () => {
-      void this.#look().finally(() => {
+      void this.#check().finally(() => {
         this.start();
       });
     });
@@ -46,7 +46,7 @@ export class MembershipWatch {
     this.#timer?.cancel();
   }
 
-  async #look(): Promise<void> {
+  async #check(): Promise<void> {
     const { look, history, clock } = this.#parts;
     // A check that fails is skipped. The next one comes soon.
     const view = await look().catch(() => undefined);
@@ -62,7 +62,7 @@ export async function nodeView(replica: Replica, cluster: ClusterService): Promi
   const status = isAsking ? await cluster.status() : cluster.localStatus();
   const { configuration, configurationIndex, commitIndex, leaderId, term } = replica.status();
   const isSettled = configurationIndex <= commitIndex && configuration.voters.length > 0;
-  const told = new Map(status.members.map((member) => [member.id, member]));
+  const reported = new Map(status.members.map((member) => [member.id, member]));
   const isSelf = (id: string): boolean => id === cluster.identify().member.id;
   const isKnown = (voter: boolean): boolean =>
     status.source === "leader" || (status.leader === null && leaderId === null && voter);
@@ -71,8 +71,8 @@ export async function nodeView(replica: Replica, cluster: ClusterService): Promi
       id,
       name,
       voter,
-      tags: told.get(id)?.tags,
-      alive: isSelf(id) ? true : isKnown(voter) ? told.get(id)?.alive : undefined,
+      tags: reported.get(id)?.tags,
+      alive: isSelf(id) ? true : isKnown(voter) ? reported.get(id)?.alive : undefined,
     });
   };
   const voters = configuration.voters.map(seen(true));

@@ -13,7 +13,9 @@ import type { RetentionLimits } from "../../replica/retention/log-trims.js";
 import type { OptionFacts } from "../explain/option-findings.js";
 import type { PeerCalls } from "../peer-calls.js";
 
-/** The bucket's address and `--backup-keep-ms` have rules and findings of their own. */
+/**
+ * The bucket's address and `--backup-keep-ms` are left out, because they are checked separately.
+ */
 interface Compared extends RetentionLimits {
   readonly maxRecordBytes: number;
   readonly leaderZone?: string | undefined;
@@ -25,7 +27,7 @@ interface Compared extends RetentionLimits {
   readonly backupIntervalMs: number;
 }
 
-/** A node's values by their flags, in the form of tags. Every reader may see them. */
+/** Encodes a node's options as tags, keyed by flag. Any reader may see them. */
 export function announcedOptions(options: Compared): Tags {
   const values = {
     "retention-bytes": options.retentionBytes,
@@ -68,7 +70,7 @@ export class SharedOptions {
     this.#own = announcedOptions(parts.options);
   }
 
-  /** The highest limits of this node and of the voters that it knows. 0 is the highest of all. */
+  /** The highest retention limits among this node and the known voters. 0 means unlimited. */
   readonly retention = (): RetentionLimits => {
     const { options, replica } = this.#parts;
     const highest = (flag: string, own: number): number => {
@@ -83,7 +85,7 @@ export class SharedOptions {
     };
   };
 
-  /** What the options allow to delete now: nothing while a voter might want to keep it. */
+  /** The retention to enforce now. It's unlimited until every voter has connected to this node. */
   readonly agreedRetention = (): RetentionLimits =>
     this.#unknownVoters().length > 0 ? { retentionBytes: 0, retentionMs: 0 } : this.retention();
 

@@ -1,10 +1,9 @@
 /**
- * Gets the members' checksums as of one entry. It writes nothing, and holds nobody up.
+ * Collects the members' state checksums at one Raft index, without writing or blocking anything.
  *
- * It names an entry that nobody has gone beyond, and each member keeps its state when it gets
- * there. The first try is the end of this node's log. Under load, the others have passed that
- * already, so the next try aims further ahead. If the load ends before that entry, the survey
- * starts again.
+ * It picks an index that no member has passed, and each member retains its state on reaching it.
+ * The first try uses this node's last index. Under load, the others have already passed that, so
+ * the next try aims further ahead. If writes stop before that index, the round starts again.
  */
 import type { StateAnswer, StateRequest } from "../../common/api/comparison.js";
 import { sleep } from "../../common/clock.js";
@@ -38,7 +37,9 @@ const pauseMs = 200;
 const quietMs = 1000;
 /** A member that needs longer to reach the entry is left out. */
 const reachMs = 30_000;
-/** The checksums of full tables take seconds of processor time, and a busy node has little. */
+/**
+ * The timeout for computing checksums. Full tables take seconds of CPU, which a busy node lacks.
+ */
 const workMs = 5 * 60_000;
 
 /** @returns undefined if fewer than two members have given their checksums. */

@@ -64,7 +64,7 @@ export class ConsistencyCheck {
   #isWanted = true;
   #alarmCount = 0;
   #snapshotCount = 0;
-  /** The pause after a comparison in which too few members took part, and its end. */
+  /** The backoff after a failed or inconclusive comparison, and when it ends. */
   #retry = { pauseMs: 0, atMs: -Infinity };
   #isHandingOver = false;
 
@@ -165,7 +165,7 @@ export class ConsistencyCheck {
       await this.#compare();
       this.#task.succeeded("comparison");
     } catch (error) {
-      // The checks go on during this pause, because an alarm ends it.
+      // The periodic checks continue during the backoff, because an alarm cancels it.
       this.#task.failed(error, "comparison");
       this.#retryLater();
     }
@@ -176,7 +176,7 @@ export class ConsistencyCheck {
     if (clock.now() < this.#retry.atMs || this.#members().length < 2) return false;
     if (this.#isWanted) return catchUp.isDone;
     const { index, atMs } = this.#compared;
-    // The leader comes first, so that one comparison usually serves all.
+    // The leader has the shortest interval, so its comparison usually covers all members.
     const waitMs = replica.isLeader ? intervalMs : 1.5 * intervalMs;
     const isOpen = replica.appliedIndex > index || this.#isWatching;
     return isOpen && clock.now() - atMs >= waitMs;
@@ -280,7 +280,7 @@ export class ConsistencyCheck {
     return logs.length > namedLogsMax ? [...named, "further logs"] : named;
   }
 
-  /** A member that hasn't said so may run any release that can read the cluster's format. */
+  /** A member that hasn't announced its format may run any release that can read the cluster's. */
   #hasOwnRelease(id: string): boolean {
     const { addresses, formats } = this.#parts.replica;
     return (addresses.heard(id)?.format ?? formats.applied) === formatVersionMax;

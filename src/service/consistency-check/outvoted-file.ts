@@ -1,8 +1,8 @@
 /**
- * The file by which an outvoted node knows after a restart that it must not serve. It's JSON, with
- * the ids of the node and its cluster, and the difference.
+ * Saves and loads `outvoted.json`, which keeps an outvoted node from serving after a restart. The
+ * file has the node id, the cluster id and the difference.
  *
- * A replacement changes the first id, and a recovery the second. The file then means nothing.
+ * It's ignored once either id has changed, because the node was replaced or the cluster recovered.
  */
 import { parseJson } from "../../common/text/parse-json.js";
 import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
@@ -29,7 +29,7 @@ export async function saveOutvoted(
   await replaceFile(disk, fileName, Buffer.from(`${text}\n`));
 }
 
-/** A damaged file counts as none, because the comparison after the start decides again. */
+/** A damaged file is ignored, because the comparison after startup decides again. */
 export async function loadOutvoted({
   disk,
   identity,

@@ -60,7 +60,7 @@ export class Copies {
   file(member?: Member): ReadCopy {
     const { replica, segments, signal } = this.#parts;
     const { log, baseOffset, generation } = this.#ref;
-    return this.#patiently(`on ${member?.name ?? "the leader"}`, async (position, bytes) => {
+    return this.#withRetries(`on ${member?.name ?? "the leader"}`, async (position, bytes) => {
       const request = {
         ...segmentId(log, baseOffset, generation),
         position,
@@ -85,7 +85,7 @@ export class Copies {
     return stored ? [stored.name, ...earlier] : earlier;
   }
 
-  /** False if the leader may have asked the wrong store. The object is unreached then. */
+  /** False if the leader may be using the wrong store. The object is then added to `unreached`. */
   async confirmStore(name: string): Promise<boolean> {
     const { isStoreOf, signal } = this.#parts;
     const why = await isStoreOf(name, signal).then(
@@ -100,7 +100,7 @@ export class Copies {
   /** The first bytes of an object, with zeros for those that can't be read. */
   async download(name: string, bytes: number): Promise<Buffer> {
     const { readObject, signal } = this.#parts;
-    const read = this.#patiently(`in the object ${name}`, async (position, wanted) =>
+    const read = this.#withRetries(`in the object ${name}`, async (position, wanted) =>
       readObject(name, { position, bytes: wanted }, signal),
     );
     const object = Buffer.alloc(bytes);
@@ -110,7 +110,7 @@ export class Copies {
     return object;
   }
 
-  /** The plain bytes in an object. */
+  /** Downloads an object, and returns a reader of its uncompressed bytes. */
   async object(path: string): Promise<ReadCopy> {
     // Records that can't be compressed grow a little.
     const object = await this.download(path, Math.ceil(1.01 * this.#ref.bytes) + 1024);
@@ -127,7 +127,7 @@ export class Copies {
     };
   }
 
-  #patiently(name: string, read: (position: number, bytes: number) => Promise<Buffer>): ReadCopy {
+  #withRetries(name: string, read: (position: number, bytes: number) => Promise<Buffer>): ReadCopy {
     const { clock, rateLimit, signal } = this.#parts;
     let failedCount = 0;
     return async (position, bytes) => {

@@ -1,6 +1,7 @@
 /**
- * The service that gives up lost records. A search may take hours, so a call only starts it, and
- * the caller asks again until it's done. A search ends with the term, or when nobody asks any more.
+ * The service behind `logs accept-damage`, which gives up lost records. A search may take hours, so
+ * a call only starts it, and the caller polls. It's aborted when the term ends or the polling
+ * stops.
  *
  * One search runs at a time, because it holds whole segments in memory.
  */
@@ -28,11 +29,11 @@ interface Run {
   timer?: Timer;
 }
 
-/** How long a repeat waits for the end. */
+/** How long a poll waits for the search to finish. */
 const pollMs = 500;
 /** A search is stopped and forgotten if nobody has asked about it for this long. */
 const unaskedMs = 15_000;
-/** Of the searches that have ended, this many keep their reports. */
+/** The number of finished searches whose reports are kept. */
 const runsMax = 16;
 
 export class Damage {
@@ -62,7 +63,8 @@ export class Damage {
     if (run?.search.order.log !== log) throw interrupted();
     run.timer?.cancel();
     run.timer = clock.setTimer(unaskedMs, () => this.#forget(run));
-    // The first answer comes at once, so that the caller knows the search before it has results.
+    // The first call returns immediately, so that the caller has the search's id before any
+    // results.
     if (request.run !== undefined)
       await waitFor(clock, run.search.ended, { timeoutMs: pollMs, signal });
     return run.search.report(run.id);

@@ -12,7 +12,7 @@ import { replaceSegment } from "./replace-segment.js";
 import { salvageSegment } from "./salvage.js";
 import type { SearchParts } from "./search.js";
 
-/** Works until the signal aborts. Only format 5 has the notes, and the rewrite that this needs. */
+/** Runs until the signal aborts. The notes and the rewrite that it needs require disk format 5. */
 export function repairFromKeptFiles(parts: SearchParts): void {
   const { replica, signal } = parts;
   let triedMs = replica.state.bucket.state?.sweptMs;
@@ -22,20 +22,20 @@ export function repairFromKeptFiles(parts: SearchParts): void {
     if (isBusy || sweptMs === triedMs) return;
     triedMs = sweptMs;
     isBusy = true;
-    void healAll(parts).then(() => (isBusy = false));
+    void repairAll(parts).then(() => (isBusy = false));
   });
   signal.addEventListener("abort", unsubscribe);
 }
 
 /** Never rejects. */
-async function healAll(parts: SearchParts): Promise<void> {
+async function repairAll(parts: SearchParts): Promise<void> {
   const { replica, logger, signal } = parts;
   const { missing = [], damaged = [] } = replica.state.bucket.state?.notes ?? {};
   const lost = new Set([...missing, ...damaged]);
   if (lost.size === 0) return;
   for (const [object, ref] of storedSegments(replica.logs)) {
     try {
-      if (lost.has(object) && (await heal(parts, ref)))
+      if (lost.has(object) && (await repair(parts, ref)))
         logger.warn({ object }, "bucket-object-lost");
     } catch (error) {
       if (signal.aborted) return;
@@ -44,11 +44,11 @@ async function healAll(parts: SearchParts): Promise<void> {
   }
 }
 
-async function heal(parts: SearchParts, ref: SegmentRef): Promise<boolean> {
+async function repair(parts: SearchParts, ref: SegmentRef): Promise<boolean> {
   const copies = new Copies(parts, ref);
   const starts = [undefined, ...parts.members()].map(async (member) => copies.file(member)(0, 1));
   if ((await Promise.all(starts)).every((start) => start === undefined)) return false;
-  const remains = await salvageSegment(parts, ref);
-  if (remains === undefined || remains.gaps.length + remains.doubts.length > 0) return false;
-  return parts.replica.logs.holds(ref) && replaceSegment(parts, remains);
+  const salvaged = await salvageSegment(parts, ref);
+  if (salvaged === undefined || salvaged.gaps.length + salvaged.doubts.length > 0) return false;
+  return parts.replica.logs.holds(ref) && replaceSegment(parts, salvaged);
 }

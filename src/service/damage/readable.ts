@@ -43,7 +43,10 @@ export class ReadableRecords {
     }
   }
 
-  /** Notes the intact pieces of a copy, and adds those of earlier ones. That may heal a frame. */
+  /**
+   * Saves the intact pieces of a copy, and fills in those of earlier copies, which may repair a
+   * frame.
+   */
   *merge(plain: Buffer): Steps<void> {
     for (const [piece, known] of this.#pieces) {
       const { start, end } = piece;

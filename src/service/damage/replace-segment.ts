@@ -1,5 +1,5 @@
 /**
- * Replaces a damaged segment with its remains, on all members.
+ * Replaces a damaged segment with its salvaged frames, on all members.
  *
  * Invariant: the leader's file, or a new object, has all surviving frames before a rewrite is
  * proposed. So a member whose own file has further damage can fetch the new segment.
@@ -28,16 +28,16 @@ const sliceCount = 4096;
 /** The segment must be sealed. @returns False if it has changed meanwhile. */
 export async function replaceSegment(
   parts: ReplaceSegmentParts,
-  remains: SalvagedSegment,
+  salvaged: SalvagedSegment,
 ): Promise<boolean> {
   const { replica, withObject, signal } = parts;
-  const { ref, gaps, isBetter } = remains;
+  const { ref, gaps, isBetter } = salvaged;
   const propose = async (change: RewriteChange): Promise<boolean> => {
     signal.throwIfAborted();
     return replica.change("cleaning", change, Infinity);
   };
   if (isEvicted(ref)) {
-    const { change, frames } = await plan(replica, remains);
+    const { change, frames } = await plan(replica, salvaged);
     const { stored: _, ...fresh } = { ...ref, ...change.result };
     return withObject(fresh, Buffer.concat(frames), async (stored) =>
       propose({ ...change, stored }),
@@ -49,8 +49,8 @@ export async function replaceSegment(
       "The leader doesn't have enough disk space for a new segment. Free some space.",
     );
   }
-  if (isBetter) await replaceFile(replica, remains);
-  return gaps.length === 0 || propose((await plan(replica, remains)).change);
+  if (isBetter) await replaceFile(replica, salvaged);
+  return gaps.length === 0 || propose((await plan(replica, salvaged)).change);
 }
 
 async function replaceFile(
@@ -63,23 +63,23 @@ async function replaceFile(
     if (position > 0) index.add(header.key - ref.baseOffset, position);
     await budget.lane("background").take(0.25 + bytes.length / 8192);
   }
-  await logs.at(ref.log).replaceSegment(ref, async (draft) => {
-    await writeAll(draft, 0, plain);
+  await logs.at(ref.log).replaceSegment(ref, async (tempFile) => {
+    await writeAll(tempFile, 0, plain);
     return index;
   });
 }
 
 async function plan(
   replica: Replica,
-  remains: SalvagedSegment,
+  salvaged: SalvagedSegment,
 ): Promise<{ change: RewriteChange; frames: Buffer[] }> {
-  const { ref, plain, gaps } = remains;
+  const { ref, plain, gaps } = salvaged;
   const { log, baseOffset } = ref;
   const runs = gaps.flatMap(({ from, to }, at) => [
     from - (gaps[at - 1]?.to ?? baseOffset),
     to - from,
   ]);
-  const lost = { firstMs: await firstMsOf(replica, remains) };
+  const lost = { firstMs: await firstMsOf(replica, salvaged) };
   const generation = replica.status().lastIndex + 1;
   const frames = new CompactedFrames(segmentId(log, baseOffset, generation), () => false);
   for (const batch of batchesAround(ref, plain, { ...lost, runs })) {
@@ -96,7 +96,10 @@ async function plan(
   return { change, frames: frames.take() };
 }
 
-/** Timestamps never fall along a log, so a hole at the segment's start takes a neighbour's. */
+/**
+ * The timestamp for a hole at the segment's start. It's a neighbour's, to keep timestamps
+ * monotonic.
+ */
 async function firstMsOf({ logs }: Replica, { ref, plain }: SalvagedSegment): Promise<number> {
   const [first] = intactFrames(ref, plain);
   const known = ref.stored?.firstMs ?? first?.header.timestampMs;

@@ -1,7 +1,9 @@
 /**
- * Collects what all copies together have of a segment. It changes nothing.
+ * Salvages a damaged segment in memory, by merging the intact frames of all its copies. It changes
+ * nothing.
  *
- * The files of the members come before the objects, because only their needed parts are read.
+ * It tries the members' files before the bucket, because only the missing ranges of a file are
+ * read.
  */
 import { crc32 } from "node:zlib";
 
@@ -22,7 +24,7 @@ export interface SalvagedSegment {
   readonly ref: SegmentRef;
   /** The segment's bytes. Those in the gaps mean nothing. */
   readonly plain: Buffer;
-  /** What no copy has, as far as it could be read. */
+  /** The ranges that no reachable copy has intact. */
   readonly gaps: readonly FrameRange[];
   /** The offsets in the gaps that some member still serves. */
   readonly readable: readonly LostRange[];
@@ -30,7 +32,7 @@ export interface SalvagedSegment {
   readonly mayHaveReadable: boolean;
   /** True if other copies had frames that this node's file lacks. */
   readonly isBetter: boolean;
-  /** One sentence for each copy that wasn't read, and may make a change needless. */
+  /** One sentence for each unread copy that might make the replacement unnecessary. */
   readonly doubts: readonly string[];
 }
 
@@ -72,7 +74,7 @@ export async function salvageSegment(
   for (const name of copies.objectNames()) {
     if (gaps.length === 0) break;
     const read = await copies.object(name);
-    // What a failed rewrite has left has its frames elsewhere, so a whole object comes first.
+    // Try the whole object first, because a failed rewrite leaves frames at other positions.
     const whole = Buffer.alloc(ref.bytes);
     await readInto(whole, read, wholeOf(ref));
     if ((await lane.run(checksumOf(whole))) === ref.checksum) {
@@ -119,18 +121,18 @@ function* checksumOf(plain: Buffer): Steps<number> {
 function* gapsIn(
   ref: SegmentRef,
   plain: Buffer,
-  stretches: readonly FrameRange[],
+  ranges: readonly FrameRange[],
 ): Steps<FrameRange[]> {
   const gaps: FrameRange[] = [];
-  for (const stretch of stretches) {
-    let { from, position } = stretch;
-    for (const { header, position: found, bytes } of intactFrames(ref, plain, stretch)) {
+  for (const range of ranges) {
+    let { from, position } = range;
+    for (const { header, position: found, bytes } of intactFrames(ref, plain, range)) {
       if (header.key > from) gaps.push({ from, to: header.key, position, endPosition: found });
       from = header.key + header.count;
       position = found + bytes.length;
       yield 0.25 + bytes.length / 8192;
     }
-    if (from < stretch.to) gaps.push({ ...stretch, from, position });
+    if (from < range.to) gaps.push({ ...range, from, position });
   }
   return gaps;
 }

@@ -82,13 +82,13 @@ export class DamageSearch {
     }
     this.#counts.progress = 1;
     if (!this.#hasChanged) return;
-    // Until then, a start of the node would still find the damaged files.
+    // Without a checkpoint, the node would still find the damaged files after a restart.
     await replica.checkpoint(true);
     if (this.#kept.length === 0 && keepsKeys(replica, log))
       await (await replica.keys.open(log)).purge();
   }
 
-  /** Deals with the segment that has an offset. @returns The offset at which to go on. */
+  /** Processes the segment that contains an offset. @returns The offset at which to continue. */
   async #visit(offset: number): Promise<number> {
     const { replica, signal } = this.#parts;
     const { log } = this.order;
@@ -108,24 +108,24 @@ export class DamageSearch {
     const { replica, logger, signal } = this.#parts;
     const { log, dryRun, force } = this.order;
     await replica.logs.at(log).sync();
-    const remains = await salvageSegment(this.#parts, ref);
+    const salvaged = await salvageSegment(this.#parts, ref);
     signal.throwIfAborted();
-    if (remains === undefined) return true;
+    if (salvaged === undefined) return true;
     if (!replica.logs.holds(ref)) return false;
-    // A new object would be a further copy.
+    // If the segment was uploaded meanwhile, there is another copy to read.
     const now = segmentWith(replica.logs.stateOf(log).segments, ref.baseOffset);
     if (now?.stored?.name !== ref.stored?.name || now?.isEvicted !== ref.isEvicted) return false;
-    const { gaps } = remains;
-    const doubts = [...remains.doubts, ...this.#readableNotes(remains)];
+    const { gaps } = salvaged;
+    const doubts = [...salvaged.doubts, ...this.#readableNotes(salvaged)];
     if (doubts.length > 0 && !force) {
       extend(this.#kept, gaps.length > 0 ? gaps : [{ from: ref.baseOffset, to: ref.endOffset }]);
       this.#note(doubts);
       return true;
     }
-    const warnings = this.#warningsFor(remains);
+    const warnings = this.#warningsFor(salvaged);
     if (!dryRun) {
       if (isNewest) await replica.change("cleaning", { type: "seal", log }, Infinity);
-      if (isNewest || !(await replaceSegment(this.#parts, remains))) return false;
+      if (isNewest || !(await replaceSegment(this.#parts, salvaged))) return false;
       this.#hasChanged = true;
       const name = replica.state.logTable.nameOf(log);
       for (const { from, to } of gaps) logger.warn({ log: name, from, to }, "records-given-up");

@@ -5,7 +5,7 @@
 import type { Finding, NamedMember } from "./types.js";
 
 export interface AccessFacts {
-  /** Of the rules in force. Members compare it, and no finding may show it. */
+  /** The digest of the active rules. Members compare it, and no finding may show it. */
   readonly digest: string;
   /** Why the file that is on the disk now isn't used. */
   readonly problem: string | undefined;

@@ -19,9 +19,9 @@ export const copyAdvice =
 export function explainChecks(checks: CheckFacts): Finding[] {
   return [
     ...explainDamage(checks),
-    ...explainStrangers(checks),
-    ...explainLeap(checks),
-    ...(checks.keep === undefined ? [] : explainKeep(checks.keep)),
+    ...explainForeignObjects(checks),
+    ...explainClockJump(checks),
+    ...(checks.keep === undefined ? [] : explainRetention(checks.keep)),
     ...warning("bucket-other-clusters", checks.neighbors, (id) => [
       `The bucket also has ${listed(checks.neighbors, "cluster")}. Erasures don't apply to those ` +
         "objects, so after a restore or a recovery, they may still have erased values.",
@@ -46,7 +46,7 @@ function explainDamage({ isBroken, gapBeforeMs }: CheckFacts): Finding[] {
   ]);
 }
 
-function explainStrangers({ strangers }: CheckFacts): Finding[] {
+function explainForeignObjects({ strangers }: CheckFacts): Finding[] {
   if (strangers === undefined) return [];
   const { count, names, isForeign } = strangers;
   const objects = `${counted(count, "object")}, such as ${names.join(", ")}`;
@@ -65,7 +65,7 @@ function explainStrangers({ strangers }: CheckFacts): Finding[] {
   ];
 }
 
-function explainLeap({ heldFromMs }: CheckFacts): Finding[] {
+function explainClockJump({ heldFromMs }: CheckFacts): Finding[] {
   if (heldFromMs === undefined) return [];
   const detail =
     `The backup still goes back to ${new Date(heldFromMs).toISOString()}, beyond ` +
@@ -75,11 +75,11 @@ function explainLeap({ heldFromMs }: CheckFacts): Finding[] {
   return [{ code: "backup-expiry-held", severity: "info", member: null, detail, action }];
 }
 
-function explainKeep({ keepMs, voters, lowering }: RetentionFacts): Finding[] {
+function explainRetention({ keepMs, voters, lowering }: RetentionFacts): Finding[] {
   const kept = `The cluster still keeps its backup for ${longTimeText(keepMs)}`;
-  const told = voters.flatMap(({ name, keepMs: ms }) => (ms === undefined ? [] : { name, ms }));
-  const differs = told.some(({ ms }) => ms !== (lowering?.keepMs ?? keepMs));
-  const values = told.map(({ name, ms }) => `${name} has ${longTimeText(ms)}`).join(", ");
+  const reported = voters.flatMap(({ name, keepMs: ms }) => (ms === undefined ? [] : { name, ms }));
+  const differs = reported.some(({ ms }) => ms !== (lowering?.keepMs ?? keepMs));
+  const values = reported.map(({ name, ms }) => `${name} has ${longTimeText(ms)}`).join(", ");
   return [
     ...warning("backup-keep-differs", differs ? [values] : [], () => [
       `Not all voters are known to have the same --backup-keep-ms: ${values}. ${kept}.`,

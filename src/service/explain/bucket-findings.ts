@@ -33,7 +33,7 @@ interface Self extends BucketFacts {
 /** The time that an upload may take after the interval, even under load. */
 const lagMarginMs = 10_000;
 /** A store that is busy or restarts is back within this time. */
-const passingMsMax = 60_000;
+const transientMsMax = 60_000;
 
 /** Says what keeps a node from using the bucket, and what the backup lacks. */
 export function explainBucket(
@@ -45,7 +45,7 @@ export function explainBucket(
   return [
     ...explainFailure(self),
     ...explainAddress(self),
-    ...explainAbsence(self),
+    ...explainMissingBucket(self),
     ...explainObjects(facts),
     ...(facts.checks === undefined ? [] : explainChecks(facts.checks)),
     ...explainWork(facts),
@@ -86,7 +86,7 @@ function explainFailure({ failure, address = "", member, isLeader }: Self): Find
   if (failure === undefined) return [];
   const { fault, message, forMs } = failure;
   const [what, action] = faultTexts[fault];
-  const isLasting = fault !== "unavailable" || forMs >= passingMsMax;
+  const isLasting = fault !== "unavailable" || forMs >= transientMsMax;
   const effect = isLeader
     ? "Appends continue, but the backup and offloading are paused, so the disks may fill up."
     : "The node may be unable to read offloaded records.";
@@ -138,8 +138,8 @@ function explainAddress({ address, clusterAddress, failure, member, isLeader }: 
   ];
 }
 
-/** After a restore or a recovery, the cluster has no address until a leader brings one. */
-function explainAbsence({ address, clusterAddress, hasEvicted, member }: Self): Finding[] {
+/** After a restore or a recovery, the cluster has no bucket address until a leader records one. */
+function explainMissingBucket({ address, clusterAddress, hasEvicted, member }: Self): Finding[] {
   if ((address ?? clusterAddress) !== undefined || hasEvicted !== true) return [];
   return [
     {

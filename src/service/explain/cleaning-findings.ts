@@ -7,9 +7,9 @@ import { listed, warning, worstFirst } from "./reader-findings.js";
 import { timeText } from "./types.js";
 import type { Finding } from "./types.js";
 
-/** At the default rate, a pass over 25 GB is quicker. */
+/** At the default rate, even a pass over 25 GB takes less than this. */
 const dueWarnedMs = 15 * 60_000;
-/** If nobody waits for an erasure, the members clear their disks only once in most of an hour. */
+/** Unless a caller waits for an erasure, its wipe is delayed for almost an hour. */
 const stuckWarnedMs = 60 * 60_000;
 
 /** Says whether compaction falls behind, and what holds up erasures. */

@@ -7,11 +7,11 @@ import type { Finding, NamedMember } from "./types.js";
 
 export interface DiskSpaceFacts {
   readonly isDiskLow: boolean;
-  /** On the leader: the names of the voters without room, if no majority has room. */
+  /** Set on the leader if no majority has free space: the names of the voters with full disks. */
   readonly fullVoters?: readonly string[];
 }
 
-const makeRoom =
+const freeSpaceAdvice =
   "Free some space outside of the data directory, or keep fewer records: find the largest " +
   "log with proglog logs, and run proglog logs set NAME --retention-bytes SIZE.";
 
@@ -32,7 +32,8 @@ export function explainDiskSpace(
       member,
       detail: `The disk of ${member.name} is nearly full: ${effect}.`,
       action:
-        (mayHandOver ? "If another member has space, transfer leadership to it. " : "") + makeRoom,
+        (mayHandOver ? "If another member has space, transfer leadership to it. " : "") +
+        freeSpaceAdvice,
     });
   }
   if (fullVoters.length > Number(isDiskLow)) {
@@ -43,7 +44,7 @@ export function explainDiskSpace(
       detail:
         "Writes are refused with disk-full, because too few reachable voters have free disk " +
         `space. Nearly full: ${joined(fullVoters)}.`,
-      action: `Another leader wouldn't help. Start any voter that is down. ${makeRoom}`,
+      action: `Another leader wouldn't help. Start any voter that is down. ${freeSpaceAdvice}`,
     });
   }
   return findings;

@@ -468,7 +468,7 @@ function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): F
   const { votersMax, raft, status } = facts;
   const { length } = raft.configuration.voters;
   const silent = status.members.find(({ voter, alive }) => voter && !alive);
-  const standIn =
+  const replaceAdvice =
     silent &&
     `If the silent voter ${silent.name} is permanently lost, remove it, and this learner takes ` +
       `its place: proglog members remove ${silent.name}.`;
@@ -479,7 +479,7 @@ function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): F
     ],
     "enough-voters": [
       `there are ${counted(length, "voter")}, and --voters is ${String(votersMax)}`,
-      standIn ??
+      replaceAdvice ??
         "Nothing to do: it serves reads. To make it a voter, set a higher --voters on all nodes.",
     ],
     "not-caught-up": [
@@ -488,7 +488,7 @@ function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): F
     ],
     "odd-number-kept": [
       `${String(length + 1)} voters would survive no more failures than ${String(length)}`,
-      standIn ??
+      replaceAdvice ??
         "Nothing to do: it serves reads. When a second learner has caught up, both become " +
           `voters. To promote this one by hand, run proglog members promote ${name}.`,
     ],

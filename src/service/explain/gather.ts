@@ -31,7 +31,7 @@ import type { ReaderFacts } from "./reader-facts.js";
 import { bySeverity } from "./types.js";
 import type { AskedMember, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
 
-/** An explanation takes at least this long, so that many callers cause only a few. */
+/** An explanation takes at least this long, so that concurrent callers share it. */
 const leastMs = 250;
 /** Time limit for looking up the members' addresses. */
 const resolveMsMax = 1000;
@@ -171,7 +171,7 @@ export class Explainer {
   async #addresses(): Promise<MemberAddress[]> {
     const { replica, clock, resolve } = this.#parts;
     const { voters, learners } = replica.status().configuration;
-    const look = async (address: string): Promise<boolean | undefined> => {
+    const lookUp = async (address: string): Promise<boolean | undefined> => {
       const late = sleep(clock, resolveMsMax).then(() => undefined);
       const found = resolve(address).then(
         (all) => all.length > 0,
@@ -182,7 +182,7 @@ export class Explainer {
     return Promise.all(
       [...voters, ...learners].slice(0, askedMax).map(async (listed) => {
         const current = replica.addresses.current(listed);
-        return { listed, current, isResolved: await look(current.rpcAddr) };
+        return { listed, current, isResolved: await lookUp(current.rpcAddr) };
       }),
     );
   }
@@ -266,8 +266,8 @@ export function combineExplanations(
   answers: readonly Answer[],
   ofGateway: readonly Finding[] = [],
 ): Explanation {
-  const strangers = answers.filter((answer) => isStranger(answer, own.clusterId));
-  const heard = answers.filter((answer) => !strangers.includes(answer));
+  const foreign = answers.filter((answer) => isForeignNode(answer, own.clusterId));
+  const heard = answers.filter((answer) => !foreign.includes(answer));
   const said = heard.flatMap(({ explanation }) => explanation ?? []);
   const all = [own, ...said];
   const [first, ...further] = all.filter(({ leader, node }) => leader?.id === node.id);
@@ -289,7 +289,7 @@ export function combineExplanations(
     ...all.filter((one) => one !== base).flatMap((one) => ownFindings(one, base)),
     ...furtherDifferences(base, all),
     ...(hasLeader ? all.filter((one) => isCutOff(one, base)).map(cutOff) : []),
-    ...strangers.map(addressTaken),
+    ...foreign.map(addressTaken),
     ...heard.filter((answer) => isUnexpectedlyQuiet(answer, base)).map(unreachable),
   ];
   const asked: AskedMember[] = answers.map(({ member: { id, name }, explanation }) => ({
@@ -357,7 +357,7 @@ function cutOff({ node, leader }: Explanation): Finding {
 }
 
 /** True if another node, or a node of another cluster, answers at the member's address. */
-function isStranger({ member, explanation }: Answer, clusterId: string | null): boolean {
+function isForeignNode({ member, explanation }: Answer, clusterId: string | null): boolean {
   if (explanation === undefined) return false;
   const isOther = explanation.clusterId !== null && explanation.clusterId !== clusterId;
   return explanation.node.id !== member.id || (clusterId !== null && isOther);

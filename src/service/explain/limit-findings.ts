@@ -1,12 +1,12 @@
 /**
- * The finding about a limit of limit-table.ts that is nearly reached. It names who uses the most,
- * and how to remove them. Only the leader makes it.
+ * The finding about a limit of limit-table.ts that is nearly reached. It names the largest users,
+ * and says how to free capacity. Only the leader reports it.
  */
 import type { LimitReading } from "../../observability/metrics.js";
 import { joined } from "./types.js";
 import type { Finding } from "./types.js";
 
-/** The alert `ProglogLimitNear` has the same share. */
+/** The alert `ProglogLimitNear` uses the same threshold. */
 export const nearShare = 0.8;
 const namedMax = 5;
 

@@ -1,7 +1,7 @@
 /**
- * The findings about a load that is more than one cluster can take.
+ * The findings about overload: a saturated leader, forgotten idempotency keys, and refused streams.
  *
- * Only the leader makes those about appends, so that an explanation has each of them once.
+ * Only the leader reports the first two, so that an explanation has each of them once.
  */
 import { loadWindowMs } from "../../observability/loop-load.js";
 import { keyCountMax } from "../../state-machine/producers.js";
@@ -57,7 +57,7 @@ export function explainLoad({ busyShare, keys }: LoadFacts, leader: NamedMember)
   return findings;
 }
 
-/** Explains why loops wait. @param kinds The kinds of streams that the member has refused. */
+/** Explains why consumers wait. @param kinds The kinds of streams that the member has refused. */
 export function explainStreams(kinds: readonly string[], member: NamedMember): Finding[] {
   if (kinds.length === 0) return [];
   const which = kinds.join(" and ");

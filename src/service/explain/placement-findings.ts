@@ -11,7 +11,7 @@ export interface PlacementFacts {
   readonly diskSlowAgoMs: number;
   /** Set if this node has recently failed as the leader. */
   readonly failure?: LeaderFailure | undefined;
-  /** Only on a leader outside its `--leader-zone`. `obstacle` is missing if it only waits. */
+  /** Set on a leader outside its `--leader-zone`. Without `obstacle`, a transfer is pending. */
   readonly outside?: { readonly zone: string; readonly obstacle: string | undefined } | undefined;
 }
 

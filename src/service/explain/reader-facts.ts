@@ -1,6 +1,6 @@
 /**
- * Collects what the findings about queues, schedules and cursors are made from. Only the leader
- * does that, because only it knows the jobs and their workers.
+ * Collects the data for the findings about queues, schedules and cursors. It runs only on the
+ * leader, because no other node knows the jobs and their workers.
  *
  * Invariant: this takes at most `readMsMax`, because other members wait only two seconds for it.
  */
@@ -23,7 +23,10 @@ const readCountMax = 1000;
 const readMsMax = 1400;
 /** How long the rate of a log is measured. */
 const rateMs = 250;
-/** A queue is at `startsMax` from this share on, because starts become free all the time. */
+/**
+ * A queue counts as rate-limited from this fraction of `startsMax`, because its quota keeps
+ * refilling.
+ */
 const fullShare = 0.9;
 
 /** A cursor, or a consumer group with the sums of its cursors. */
@@ -117,7 +120,7 @@ function endsOf({ logs }: Replica, log: number): Parameters<typeof unreadAt>[1] 
   return logs.has(log) ? logs.boundsOf(log) : { startOffset: 0, endOffset: 0 };
 }
 
-/** All queues. Those without a reading have what the cluster stores about them. */
+/** Describes all queues. For those without a reading, it uses only the replicated state. */
 function watchedQueues(
   { replica, expiredBelow }: ReaderParts,
   readings: readonly QueueStatus[],

@@ -32,7 +32,7 @@ export function explainReaders(facts: ReaderFacts): Finding[] {
   ];
 }
 
-/** Says which queues can't read on. */
+/** Reports the queues that can't read any further. */
 export function explainStalled(troubles: readonly QueueProblem[]): Finding[] {
   const stalled = troubles.filter(({ isStalled }) => isStalled);
   return warning("queue-stalled", stalled, () => [

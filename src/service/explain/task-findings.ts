@@ -8,7 +8,7 @@ import { timeText } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
 
 /**
- * @param found The node's other findings. An outage of the bucket is one, not one for each task.
+ * @param found The node's other findings. A bucket outage is reported once, not for each task.
  */
 export function explainTasks(
   tasks: readonly FailingTask[],
