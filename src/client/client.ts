@@ -1,9 +1,9 @@
 /**
  * The client for Node.js: finds the leader, appends each record once, and reads from any node.
  *
- * `Client` makes and closes all other parts. When the client is closed, every call under way fails.
- * An append fails with an error whose `outcome` says what happened to the record. So does any
- * other change. Reads fail with `unavailable`.
+ * `Client` makes and closes all other parts. When the client is closed, every call in flight fails.
+ * An append fails with an error whose `outcome` says what happened to the record. So does any other
+ * change. Reads fail with `unavailable`.
  */
 import { hostname } from "node:os";
 

@@ -5,9 +5,9 @@
  * The appends to a log are sent one request at a time, except those with `ifUnchanged` or a `w`
  * other than `majority`. Each request has a producer's id and a sequence, so that it can be sent
  * again, to any server, until it is answered. Records that are appended meanwhile go together in
- * the next request. If a server fails, reads and loops continue at another server.
+ * the next request. If a server fails, reads and consumers continue at another server.
  *
- * Invariants: closing the client ends every call under way. Loading this module and making a client
+ * Invariants: closing the client ends every call in flight. Loading this module and making a client
  * need no timer, signal or random number, because edge runtimes refuse those outside a request.
  */
 import type { AtomicReceipt } from "../common/api/atomic.js";

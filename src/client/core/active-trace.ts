@@ -31,7 +31,7 @@ interface ActiveSpan {
 }
 
 const registryKey = Symbol.for("opentelemetry.js.api.1");
-/** Each call looks here, and `Reflect.get` would take a twentieth of the call's time. */
+/** Every call reads this. `Reflect.get` would take 5 % of the call's time. */
 const globals: Readonly<Record<symbol, Registered | undefined>> = globalThis;
 const spanKey = Symbol.for("OpenTelemetry Context Key SPAN");
 
@@ -62,8 +62,8 @@ export function traceSourceOf(option: TraceOption | undefined): TraceSource {
 }
 
 /**
- * A call goes on without a trace if the program's function fails. The function also runs for calls
- * in the background, so only its first error is printed.
+ * A call continues without a trace if the program's function fails. The function also runs for
+ * calls in the background, so only its first error is printed.
  */
 function guarded(option: TraceSource): TraceSource {
   const onFailure = printFirstError("the function in option traceparent");

@@ -1,6 +1,6 @@
 /**
- * The calls that a client has under way, and how they reach the cluster. Each call follows its row
- * in the table of operations, whichever transport carries it.
+ * Runs a client's calls, and tracks those in flight. The table of operations gives the retry rules
+ * of each call, for both transports.
  *
  * Browsers load this folder, so its files must not use Node's modules or types.
  *
@@ -65,7 +65,7 @@ export interface Transport {
   readonly idleMs?: number | undefined;
   /** Why the client's last request has failed, unless a later one has succeeded. */
   readonly lastError?: ProglogError | undefined;
-  /** Chooses the servers for one call. Those for a page are the ones for any read of records. */
+  /** Chooses the servers for one call. With `isPage`, they are chosen as for a read of records. */
   route(isPage?: true): Route;
   /** Makes one try. @throws ProglogError; the signal's reason. */
   call<N extends ClientName>(server: string, name: N, request: In<N>, one: Try): Promise<Out<N>>;
@@ -78,7 +78,7 @@ export interface Transport {
   ): Promise<number>;
 }
 
-/** Hears how many partitions the topic of a log has, and its settings if the answer has them. */
+/** Receives the partition count of a log's topic, and the log's settings if the answer has them. */
 export type LogInfoListener = (partitions: number, settings?: LogSettings) => void;
 
 /**
@@ -102,7 +102,7 @@ export interface CallsParts {
 
 type OwnRules = Pick<Partial<Rules>, "repeat" | "tryMsMax">;
 
-/** A call that is under way. */
+/** A call that is in flight. */
 export interface OpenCall {
   /** Aborts with the reason of the caller's signal, or with an error when the client is closed. */
   readonly signal: AbortSignal;
@@ -114,18 +114,21 @@ export class Calls {
   readonly parts: CallsParts;
   readonly attend: CallWrapper;
   readonly features: Features;
-  /** After `close()`: the workers that still give back their jobs, and the releases of claims. */
+  /** After `close()`: the pending shutdowns of workers, and releases of cursor claims. */
   readonly leaving: Promise<void>[] = [];
-  /** Only if `close()` should free the claims of loops: their releases, which never reject. */
+  /**
+   * Functions that release consumers' claims, and never reject. Set only if `close()` should call
+   * them.
+   */
   releases: Set<() => Promise<void>> | undefined;
   /**
-   * For producers that look up their logs; each waits here at most once. If thousands asked at the
-   * same time, all their tries could run out of time, again and again.
+   * Limits concurrent log lookups by producers, each of which waits here at most once. Thousands of
+   * simultaneous lookups could all time out repeatedly.
    */
   readonly lookups = new Semaphore({ placesMax: 32, waitingMax: Infinity });
   /** The atomic appends that haven't ended, each with its parts. */
   readonly atomics = new SmallMap<Promise<unknown>, readonly { readonly log: string }[]>();
-  /** The same for the transactions and the calls of queues that may still have to append. */
+  /** Like `atomics`, for transactions and queue calls that may still have to append. */
   readonly adds = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
   /** The ordered appends of those logs that have any open. */
   readonly openAppends = new SmallSet<OpenAppends>();
@@ -134,10 +137,13 @@ export class Calls {
   readonly retained = new Set<object>();
   /** Set by the client's `AtomicProducer`. */
   sendShared: ((append: SharedAppend) => Promise<AtomicReceipt>) | undefined;
-  /** True once the cluster has said that it knows the options of single jobs. */
+  /** True once the cluster has confirmed that it supports per-job options. */
   hasJobOptions = false;
   readonly #controllers = new SmallSet<AbortController>();
-  /** At most one, which only `close()` aborts. A new signal is a tenth of a small call's cost. */
+  /**
+   * At most one reusable controller, which only `close()` aborts. Creating a signal is a tenth of a
+   * small call's cost.
+   */
   readonly #spare: AbortController[] = [];
   #isClosed = false;
 
@@ -158,7 +164,7 @@ export class Calls {
   }
 
   /**
-   * Starts a call or a loop.
+   * Starts a call or a consumer.
    *
    * @param given Signals, each of which ends it.
    * @throws a signal's reason if it has already aborted; ProglogError `unavailable` if the client
@@ -215,7 +221,10 @@ export class Calls {
     return this.attend(this.within(options, steps));
   }
 
-  /** @throws ProglogError `unsafe-change` if a server would ignore them; the errors of a read. */
+  /**
+   * @throws ProglogError `unsafe-change` if a server would ignore per-job options; the errors of a
+   *   read.
+   */
   async requireJobOptions(log: string, limits: Deadline): Promise<void> {
     if (!this.hasJobOptions) await beforeChange(this.ask("checkJobOptions", { log }, limits));
     this.hasJobOptions = true;
@@ -273,7 +282,10 @@ export class Calls {
     await this.within({}, wait).catch(() => undefined);
   }
 
-  /** For each atomic append so far, or each with a part for this log, a promise of its end. */
+  /**
+   * Returns promises that resolve as the pending `atomics` and `adds` settle, optionally only those
+   * for one log.
+   */
   atomicEnds(name?: string): Promise<unknown>[] {
     return [...this.atomics, ...this.adds]
       .filter(([, parts]) => name === undefined || parts.some(({ log }) => log === name))

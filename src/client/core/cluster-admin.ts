@@ -151,7 +151,7 @@ export class ClusterAdmin {
   }
 }
 
-/** Releases have accepted any option in these calls, so programs may pass others than ours. */
+/** Allows any option, because earlier releases accepted unknown options in these calls. */
 function anyOf(options: CallOptions): string[] {
   return Object.keys({ ...options });
 }

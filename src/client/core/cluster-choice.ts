@@ -19,17 +19,17 @@ import type { Deadline } from "./retries.js";
 
 export interface ChoiceParts<Answer extends Ballot> {
   readonly clock: Clock;
-  /** The servers that the program has named. It must not reject. */
+  /** Returns the servers that the program configured (the "named" servers). Must not reject. */
   readonly servers: () => readonly string[] | Promise<readonly string[]>;
-  /** The addresses that the cluster has told. They vote only for the cluster in use. */
+  /** The addresses learned from the cluster. They vote only for the cluster in use. */
   readonly told?: () => readonly string[];
-  /** Where an earlier object has left off. */
+  /** The state to resume from, taken from an earlier instance. */
   readonly standing?: KnownCluster | undefined;
-  /** Hears each time that another cluster answers at a told address. */
+  /** Called whenever a foreign cluster answers at an address from `told`. */
   readonly onStranger?: (ballot: CastBallot) => void;
   /** Asks a server until the signal aborts. Undefined or an error means that it abstains. */
   readonly ask: (server: string, signal: AbortSignal) => Promise<Answer | undefined>;
-  /** Hears of every move from one cluster to another. */
+  /** Called whenever the client switches to another cluster. */
   readonly warn?: ((message: string) => void) | undefined;
   /** Called with the winner's answers when a vote has changed the id. */
   readonly onChange?: (answers: readonly Answer[], formerId: string | null) => void;
@@ -52,18 +52,18 @@ const formerIdsMax = 64;
 /** How often a vote asks a single address, which may be a load balancer. */
 const singleCounts = { first: 3, later: 9 };
 
-/** One round of questions. */
+/** One round of asking all servers for their cluster id. */
 class Vote<Answer extends Ballot> {
   readonly answers: (Answer & CastBallot)[] = [];
   named: readonly string[] = [];
-  /** The questions that are open, or that were open when the time ran out. */
+  /** The requests that are pending, or were pending at the timeout. */
   readonly open = new Set<{ readonly server: string; readonly ended: Promise<void> }>();
   readonly stop = new AbortController();
   askedCount = 0;
   /** Number of callers that want the result. */
   wantedCount = 0;
 
-  /** True if no question has ended, not even with an error. */
+  /** True if no request has ended, not even with an error. */
   get isSilent(): boolean {
     return this.open.size > 0 && this.open.size === this.askedCount;
   }
@@ -85,13 +85,13 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
   #leaderless: { readonly sinceMs: number; readonly timer: Timer } | undefined;
   #refusal: ProglogError | undefined;
   #isInDoubt = true;
-  /** The new id that has caused the doubt. */
+  /** The unexpected cluster id that made a new vote necessary. */
   #heard: { readonly server: string; readonly clusterId: string } | undefined;
   /** The last vote that was decided. Late answers are still added to it. */
   #last: Vote<Answer> | undefined;
   #decidedMs = 0;
   #isClear = true;
-  #underWay: { vote: Vote<Answer>; decided: Promise<void>; untilMs: number } | undefined;
+  #inFlight: { vote: Vote<Answer>; decided: Promise<void>; untilMs: number } | undefined;
   #voteMs = voteMs.leastMs;
   #repeatMs = repeatMs.leastMs;
   /** Number of votes in a row whose answers have led to a refusal. */
@@ -109,7 +109,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     return { id: this.#isNew ? null : this.#id, formerIds: this.#formerIds };
   }
 
-  /** The cluster that calls must name; null until a server has told an id. */
+  /** The cluster that calls must name; null until a server has reported an id. */
   get id(): string | null {
     return this.#id;
   }
@@ -162,10 +162,10 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const vote = this.#last;
     if (vote === undefined || vote.stop.signal.aborted) return undefined;
     if (this.#ageMs >= this.#voteMs) return undefined;
-    return [...vote.open].find((question) => question.server === server)?.ended;
+    return [...vote.open].find((request) => request.server === server)?.ended;
   }
 
-  /** Notes the id in any answer. If it's news, calls wait for a vote. */
+  /** Records the cluster id of any response. If it's unexpected, calls wait for a new vote. */
   hear(server: string, clusterId: string): void {
     if (clusterId === this.#id) return;
     const answers = this.#last?.answers ?? [];
@@ -178,8 +178,8 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
   noteFailure(): void {
     if (this.#id === null) this.#isInDoubt = true;
     // Somebody may have stopped the cluster in use, in favour of the other one.
-    const isRival = (one: CastBallot): boolean => one.isNamed && one.clusterId !== this.#id;
-    if (this.#last?.answers.some(isRival) === true) this.#repeatMs = repeatMs.leastMs;
+    const isForeign = (one: CastBallot): boolean => one.isNamed && one.clusterId !== this.#id;
+    if (this.#last?.answers.some(isForeign) === true) this.#repeatMs = repeatMs.leastMs;
   }
 
   /** Waits for a vote, if one is needed and due. Never rejects. */
@@ -202,11 +202,11 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const either = linkedAbort(signal, late.signal);
     const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), 3 * this.#voteMs);
     const timer = clock.setTimer(leftMs, () => {
-      const { open = [] } = this.#underWay?.vote ?? this.#last ?? {};
+      const { open = [] } = this.#inFlight?.vote ?? this.#last ?? {};
       late.abort(this.#refusal ?? lateError(open));
     });
     const settled = this.settle().then(async () => this.lateAnswerOf(server));
-    const vote = this.#isInDoubt ? this.#underWay?.vote : undefined;
+    const vote = this.#isInDoubt ? this.#inFlight?.vote : undefined;
     try {
       await unlessAborted(settled, either.signal);
     } finally {
@@ -214,40 +214,40 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
       either.end();
       // A vote with answers goes on. Otherwise, calls with short timeouts could never finish one.
       const isUnwanted = vote !== undefined && (vote.wantedCount -= 1) === 0;
-      if (isUnwanted && vote.isSilent && vote === this.#underWay?.vote) this.close();
+      if (isUnwanted && vote.isSilent && vote === this.#inFlight?.vote) this.close();
     }
     if (this.#refusal !== undefined) throw this.#refusal;
     if (this.wasLate(server)) throw lateError([{ server }]);
   }
 
-  /** Ends the open questions. */
+  /** Aborts the pending requests. */
   close(): void {
-    const vote = this.#underWay?.vote;
-    this.#underWay = undefined;
+    const vote = this.#inFlight?.vote;
+    this.#inFlight = undefined;
     vote?.stop.abort();
     this.#last?.stop.abort();
     this.#first?.stop.abort();
     this.#leaderless?.timer.cancel();
   }
 
-  /** Starts a vote, or joins the one that is under way. */
+  /** Starts a vote, or joins the one that is in flight. */
   async #vote(): Promise<void> {
     const nowMs = this.#parts.clock.now();
     // An edge runtime drops the timers of a request that has ended, so a vote may never end.
-    if (this.#underWay === undefined || nowMs >= this.#underWay.untilMs) {
+    if (this.#inFlight === undefined || nowMs >= this.#inFlight.untilMs) {
       const vote = new Vote<Answer>();
       const decided = this.#collect(vote).then(async () => {
-        if (this.#underWay?.vote !== vote) return this.#underWay?.decided;
-        this.#underWay = undefined;
+        if (this.#inFlight?.vote !== vote) return this.#inFlight?.decided;
+        this.#inFlight = undefined;
         this.#decide(vote);
       });
-      this.#underWay = { vote, decided, untilMs: nowMs + 3 * this.#voteMs };
+      this.#inFlight = { vote, decided, untilMs: nowMs + 3 * this.#voteMs };
     }
-    this.#underWay.vote.wantedCount += 1;
-    return this.#underWay.decided;
+    this.#inFlight.vote.wantedCount += 1;
+    return this.#inFlight.decided;
   }
 
-  /** Resolves when the open questions needn't be awaited, or the time is up. */
+  /** Asks the servers. Resolves once the remaining answers aren't needed, or at the timeout. */
   async #collect(vote: Vote<Answer>): Promise<void> {
     const { clock, ask, told } = this.#parts;
     const { signal } = vote.stop;
@@ -257,7 +257,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const count = servers.length > 1 ? 1 : singleCounts[this.#id === null ? "first" : "later"];
     vote.askedCount = count * servers.length;
     const askedMs = clock.now();
-    let lastCall: Timer | undefined;
+    let graceTimer: Timer | undefined;
     let timer = clock.setTimer(this.#voteMs, () => {
       // A short stall of the cluster in use must not hand the vote to another one.
       const { winner } = verdictOf(vote.answers, this.standing);
@@ -268,29 +268,29 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     await new Promise<void>((resolve) => {
       signal.addEventListener("abort", () => {
         timer.cancel();
-        lastCall?.cancel();
+        graceTimer?.cancel();
         resolve();
       });
       for (const server of servers.flatMap((one) => Array<string>(count).fill(one))) {
         const own = linkedAbort(signal);
         const note = (answer?: Answer): void => {
           if (signal.aborted) return;
-          vote.open.delete(question);
+          vote.open.delete(request);
           if (answer !== undefined) this.#add(vote, server, answer);
           if (vote.open.size === 0) vote.stop.abort();
-          if (signal.aborted || !this.#isForegone(vote)) return;
+          if (signal.aborted || !this.#isDecided(vote)) return;
           const graceMs = Math.min(grace.factor * (clock.now() - askedMs), grace.mostMs);
-          if (this.#isNew && graceMs > 0) lastCall ??= clock.setTimer(graceMs, resolve);
+          if (this.#isNew && graceMs > 0) graceTimer ??= clock.setTimer(graceMs, resolve);
           else resolve();
         };
-        const question = { server, ended: ask(server, own.signal).then(note, () => note()) };
-        vote.open.add(question);
+        const request = { server, ended: ask(server, own.signal).then(note, () => note()) };
+        vote.open.add(request);
       }
     });
   }
 
-  /** True if the open questions can't outvote the winner. */
-  #isForegone({ answers, open }: Vote<Answer>): boolean {
+  /** True if the pending answers can't outvote the winner. */
+  #isDecided({ answers, open }: Vote<Answer>): boolean {
     const { winner, lead } = verdictOf(answers, this.standing);
     // The answer that has caused a refusal may be late again.
     if (this.#refusedCount > 0) return false;
@@ -314,7 +314,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const formerId = this.#id;
     const isLate = vote.isSilent;
     if (isLate) this.#voteMs = Math.min(2 * this.#voteMs, voteMs.mostMs);
-    const { winner, refusal, lead } = this.#withPatience(verdictOf(vote.answers, this.standing));
+    const { winner, refusal, lead } = this.#delaySwitch(verdictOf(vote.answers, this.standing));
     this.#decidedMs = this.#parts.clock.now();
     // Servers that are down may be the real cluster, and asking them costs them nothing.
     const isUrgent = this.#isInDoubt || (vote.open.size === 0 && lead <= vote.abstainedCount);
@@ -343,7 +343,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
   }
 
   /** Stays with a replaced cluster while it may only be electing a leader. */
-  #withPatience(verdict: Verdict): Verdict {
+  #delaySwitch(verdict: Verdict): Verdict {
     const { clock } = this.#parts;
     const known = this.#ageMs < leaving.gapMsMax ? this.#leaderless : undefined;
     const sinceMs = known?.sinceMs ?? clock.now();
@@ -355,7 +355,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     return { winner: this.#id, lead: 0 };
   }
 
-  /** A proxy may keep the question from all servers. The only answer is then that of a call. */
+  /** Falls back to the id from an ordinary call, because a proxy may block all vote requests. */
   #heardId({ named }: Vote<Answer>): string | undefined {
     if (this.#heard === undefined) return undefined;
     const { server, clusterId } = this.#heard;
@@ -369,8 +369,8 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     this.#formerIds = [...new Set([...replaced, ...this.#formerIds])].slice(0, formerIdsMax);
     const isFirm = verdictOf(ours, this.standing).lead > abstainedCount;
     this.#isClear = this.#id === null || (isFirm && ours.length === answers.length);
-    const stranger = answers.find(({ isNamed, clusterId }) => !isNamed && clusterId !== this.#id);
-    if (stranger !== undefined) this.#parts.onStranger?.(stranger);
+    const foreign = answers.find(({ isNamed, clusterId }) => !isNamed && clusterId !== this.#id);
+    if (foreign !== undefined) this.#parts.onStranger?.(foreign);
   }
 }
 
@@ -378,8 +378,8 @@ function isRecovered({ recoveredFrom = [] }: Ballot): boolean {
   return recoveredFrom.length > 0;
 }
 
-function lateError(questions: Iterable<{ readonly server: string }>): ProglogError {
-  const servers = new Set([...questions].map(({ server }) => withoutUrlSecrets(server)));
+function lateError(requests: Iterable<{ readonly server: string }>): ProglogError {
+  const servers = new Set([...requests].map(({ server }) => withoutUrlSecrets(server)));
   const which = servers.size === 0 ? "" : `: ${[...servers].join(", ")}`;
   return new ProglogError("unavailable", `The servers didn't answer in time${which}.`);
 }

@@ -1,5 +1,6 @@
 /**
- * The rules that turn the answers of a vote into a cluster (ADR-0057, ADR-0073). They are pure.
+ * Pure functions that choose a client's cluster from the ids that its servers report (ADR-0057,
+ * ADR-0073). cluster-choice.ts collects these answers in a "vote".
  *
  * Invariants: the winner is the cluster in use, or one that a named server belongs to. It's never a
  * cluster that a recovery has replaced with one that the client has used.
@@ -7,7 +8,7 @@
 import { ProglogError } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 
-/** The start of the warning about an address that a client was told. */
+/** The start of the warning about a foreign cluster at an address learned from the cluster. */
 export const foreignClusterWarning = "Another cluster answers at a member's address";
 
 /** The start of the warning about a change of cluster. */
@@ -19,18 +20,18 @@ export interface Ballot {
   /** Tells the nodes of a cluster apart. */
   readonly node: string;
   readonly hasLeader?: boolean;
-  /** The clusters that its own was recovered from. */
+  /** The clusters from which this server's cluster was recovered. */
   readonly recoveredFrom?: readonly string[] | undefined;
 }
 
 /** An answer, and where it came from. */
 export interface CastBallot extends Ballot {
   readonly server: string;
-  /** False for an address that only the cluster has told. */
+  /** True if the program configured the address; false if it was only learned from the cluster. */
   readonly isNamed: boolean;
 }
 
-/** What a client brings into a vote. */
+/** What a client knows before a vote. */
 export interface KnownCluster {
   /** The cluster in use; null for a new client. */
   readonly id: string | null;
@@ -54,7 +55,7 @@ interface ClusterVotes {
   readonly nodeCount: number;
   readonly hasLeader: boolean;
   readonly recoveredFrom: readonly string[];
-  /** Its id and its servers, for people. */
+  /** Its id and its servers, for error messages. */
   readonly text: string;
 }
 
@@ -63,38 +64,38 @@ export function verdictOf(
   ballots: readonly CastBallot[],
   { id, formerIds }: KnownCluster,
 ): Verdict {
-  const all = partiesOf(
+  const all = groupByCluster(
     ballots.filter(
       ({ clusterId, isNamed }) => clusterId === id || (isNamed && !formerIds.includes(clusterId)),
     ),
   );
-  const heirsOf = (party: ClusterVotes): ClusterVotes[] =>
-    all.filter(({ recoveredFrom }) => recoveredFrom.includes(party.id));
-  const own = all.find((party) => party.id === id);
-  const parties = all.filter((party) => {
-    if (own?.recoveredFrom.includes(party.id) === true) return false;
-    return party.hasLeader || heirsOf(party).length === 0;
+  const successorsOf = (cluster: ClusterVotes): ClusterVotes[] =>
+    all.filter(({ recoveredFrom }) => recoveredFrom.includes(cluster.id));
+  const own = all.find((cluster) => cluster.id === id);
+  const candidates = all.filter((cluster) => {
+    if (own?.recoveredFrom.includes(cluster.id) === true) return false;
+    return cluster.hasLeader || successorsOf(cluster).length === 0;
   });
-  const [first, second] = parties;
+  const [first, second] = candidates;
   if (first === undefined) return { lead: 0 };
   const lead = first.nodeCount - (second?.nodeCount ?? 0);
-  if (own?.hasLeader === true && heirsOf(own).length > 0) return { winner: own.id, lead };
+  if (own?.hasLeader === true && successorsOf(own).length > 0) return { winner: own.id, lead };
   if (first === own && lead > 0) return { winner: own.id, lead };
-  const isReplaced = own !== undefined && !parties.includes(own);
-  for (const former of parties) {
-    const heir = heirsOf(former).find(({ hasLeader }) => hasLeader);
+  const isReplaced = own !== undefined && !candidates.includes(own);
+  for (const former of candidates) {
+    const heir = successorsOf(former).find(({ hasLeader }) => hasLeader);
     if (heir !== undefined) return { refusal: twoLeadersError({ former, heir }), lead, isReplaced };
   }
   return {
-    ...(lead > 0 ? { winner: first.id } : { refusal: tieError(parties) }),
+    ...(lead > 0 ? { winner: first.id } : { refusal: tieError(candidates) }),
     lead,
     isReplaced,
   };
 }
 
-/** The cluster with the most nodes comes first. */
-function partiesOf(ballots: readonly CastBallot[]): ClusterVotes[] {
-  const parties = [...new Set(ballots.map(({ clusterId }) => clusterId))].map((id) => {
+/** Groups the answers by cluster, the one with the most nodes first. */
+function groupByCluster(ballots: readonly CastBallot[]): ClusterVotes[] {
+  const candidates = [...new Set(ballots.map(({ clusterId }) => clusterId))].map((id) => {
     const own = ballots.filter(({ clusterId }) => clusterId === id);
     const servers = new Set(own.map(({ server }) => withoutUrlSecrets(server)));
     return {
@@ -105,12 +106,12 @@ function partiesOf(ballots: readonly CastBallot[]): ClusterVotes[] {
       text: `${id} at ${[...servers].join(", ")}`,
     };
   });
-  return parties.sort((a, b) => b.nodeCount - a.nodeCount);
+  return candidates.sort((a, b) => b.nodeCount - a.nodeCount);
 }
 
-function tieError(parties: readonly ClusterVotes[]): ProglogError {
+function tieError(candidates: readonly ClusterVotes[]): ProglogError {
   const what = "The servers belong to different clusters, and none has a majority";
-  const clusters = parties.map(({ text }) => text).join("; ");
+  const clusters = candidates.map(({ text }) => text).join("; ");
   return new ProglogError("unavailable", `${what}: ${clusters}. Stop the nodes of the wrong one.`);
 }
 

@@ -1,6 +1,6 @@
 /**
- * Adds to an error or a warning what it is about: a log, and perhaps its queue, cursor, schedule,
- * job or record. The code that throws needn't know these. They are added where a call ends.
+ * Adds context to errors and warnings: the log, and perhaps a queue, cursor, schedule, job or
+ * record. The context is added where a call ends, so the code that throws needn't know it.
  *
  * Invariants:
  * - An error is copied, never changed, because many calls may share it.
@@ -33,7 +33,7 @@ const nouns = Object.entries({
 const nameLengthMax = 300;
 const lastSentence = / Context: log "(?:[^"\\]|\\.)*"(?:, \w+ (?:"(?:[^"\\]|\\.)*"|\d+))*\.$/;
 
-/** Leaves out whatever a program has passed instead of a name. */
+/** Converts a context to error fields, omitting values that aren't strings or numbers. */
 function fieldsOf(context: Context): Record<string, string | number> {
   const fields: Record<string, string | number> = {};
   for (const [name] of nouns) {

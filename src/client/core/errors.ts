@@ -1,5 +1,5 @@
 /**
- * The errors that both clients make themselves, and the questions that they ask about errors.
+ * Helpers that create and classify errors in both clients.
  *
  * Invariant: the `outcome` of an error is true for the whole call, not only for its last step.
  */
@@ -46,7 +46,11 @@ export function notApplied(cause: unknown): ProglogError {
   return new ProglogError("unavailable", error.message, { fields: error.fields, cause });
 }
 
-/** Waits for a step before a change. @throws what the step throws, with a true outcome. */
+/**
+ * Awaits a step that precedes a write.
+ *
+ * @throws what the step throws, marked `not_applied` because the write hasn't been sent.
+ */
 export async function beforeChange<T>(step: Promise<T>): Promise<T> {
   try {
     return await step;

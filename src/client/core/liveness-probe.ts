@@ -1,22 +1,22 @@
 /**
- * Finds out whether a request that has no answer yet will still get one.
+ * Probes servers while a request is overdue, to decide whether to keep waiting or to retry.
  *
  * Without a connection that pings it, a server that hangs looks like one that is busy. So does one
- * that has relayed the request to a leader that hangs. While a request is overdue, the client asks
- * its server and some others for their term, with growing pauses. The request is given up if only
- * its own server is silent, or if there has been an election. If all servers are slow, it keeps its
- * time.
+ * that has relayed the request to a leader that hangs. While a request is overdue, the client
+ * probes its server and some others for their Raft term, with backoff. The request is given up if
+ * only its own server is silent, or if there has been an election. If all servers are slow, it
+ * keeps its full timeout.
  *
- * A load balancer hides which node has a request. If one of its nodes answers the questions, the
- * request is given up after a time that doubles whenever this happens (ADR-0074). While one of
- * them hangs, each try may reach it again. The time then grows slowly, and reads are hedged: they
- * get copies, and the first answer counts (ADR-0086).
+ * A load balancer hides which node has a request. If one of its nodes answers the probes, the
+ * request is given up after a time that doubles whenever this happens (ADR-0074). While one of them
+ * hangs, each try may reach it again. The time then grows slowly, and reads are hedged: duplicates
+ * are sent, and the first answer wins (ADR-0086).
  *
- * A server that is out of reach gets calls again only after it has answered a probe in the
- * background. Otherwise, a cut link would stall a call each time that the client tried it again.
+ * An unreachable server gets calls again only after it has answered a probe in the background.
+ * Otherwise, a cut link would stall a call each time that the client tried it again.
  *
- * Invariants: requests to the same server share the questions, so a busy server gets few more. The
- * questions end with the last request that waits for them.
+ * Invariants: requests to the same server share the probes, so a busy server gets few more. The
+ * probes end with the last request that waits for them.
  */
 import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
@@ -24,7 +24,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { hasCode } from "./errors.js";
 
-/** What any answer of a node shows. */
+/** What any response from a node shows: its Raft term and, if known, its identity. */
 export interface ProbeResponse {
   readonly term: number;
   /** Tells the nodes behind one address apart. */
@@ -36,7 +36,7 @@ export interface WatchedRequest {
   readonly server: string;
   /** Requests of one kind are expected to take a similar time. */
   readonly kind: string;
-  /** The time before the first round of questions. */
+  /** The delay before the first round of probes. */
   readonly patienceMs: number;
   /** How long the server may hold the request on purpose. */
   readonly heldMs?: number | undefined;
@@ -44,16 +44,16 @@ export interface WatchedRequest {
 
 export interface LivenessProbeParts {
   readonly clock: Clock;
-  /** Asks a server for what it knows by itself. */
+  /** Sends a probe, which the server answers from its local state. */
   readonly ask: (server: string, signal: AbortSignal) => Promise<ProbeResponse | undefined>;
   /** True if a vote has shown several nodes at this address. */
   readonly isShared: (server: string) => boolean;
   readonly othersThan: (server: string) => readonly string[];
-  /** Hears of a server that is silent while another one answers. */
+  /** Called for a server that is silent while another one answers. */
   readonly onSilent?: (server: string) => void;
 }
 
-/** The result of one round of questions. */
+/** The result of one round of probes. */
 interface ProbeResult {
   readonly isSilent: boolean;
   /** True if the server is a load balancer, and one of its nodes has answered quickly. */
@@ -74,33 +74,33 @@ interface Round {
 
 /** How long a request may be without an answer before it is overdue. */
 export const overdueMs = 400;
-/** How long the servers have for their answers. It doubles if none of them is quick. */
+/** The timeout of a round of probes. It doubles if no server answers quickly. */
 const roundMs = { leastMs: 500, mostMs: 4000 };
 /** Maximum number of other servers that are asked in a round. */
 const othersMax = 3;
 /** The pause between two rounds, as a share of the time that the request has been waiting. */
 const pauses = { share: 1 / 2, mostMs: 4000 };
-/** For a load balancer: the questions in a round, and how long a request may be overdue. */
+/** For a load balancer: the probes in a round, and how long a request may be overdue. */
 const balanced = { questionCount: 3, leastMs: 500, mostMs: 30_000, kindsMax: 256 };
-/** The copies of one read, and how long a round's result justifies more of them. */
+/** The most hedged copies of one read, and how long a round's result justifies sending more. */
 const hedges = { countMax: 8, trustMs: 1000 };
 /** How long a node behind a load balancer counts as hanging, and how limits grow meanwhile. */
 const hanging = { forMs: 10_000, growth: 1.25 };
-/** For a server that is out of reach: the timeout of a probe, and the pause after a failed one. */
+/** For an unreachable server: the timeout of a probe, and the pause after a failed one. */
 const probes = { timeoutMs: 2000, pauseMs: 500 };
 
 export class LivenessProbe {
   readonly #parts: LivenessProbeParts;
-  /** The newest round about each server. */
+  /** The latest round of probes for each server. */
   readonly #rounds = new Map<string, Round>();
   /** The node that answers at each server, or null if several have. */
   readonly #nodes = new Map<string, string | null>();
-  /** For the kinds of requests that have been slow behind a load balancer: their time limit. */
+  /** The raised timeouts of the request kinds that have been slow behind a load balancer. */
   readonly #limitsMs = new Map<string, number>();
   /** By load balancer: when a node was last quick, and when another one was silent meanwhile. */
   readonly #seen = new Map<string, { readonly spareMs: number; readonly hangingMs: number }>();
   /** The servers that are out of reach, each with the earliest time for its next probe. */
-  readonly #lost = new Map<string, { probeMs: number; probe?: AbortController }>();
+  readonly #unreachable = new Map<string, { probeMs: number; probe?: AbortController }>();
   #roundMs = roundMs.leastMs;
   /** The term in the last answer. Terms fall after a restore, so it isn't the highest one. */
   #term: number | undefined;
@@ -110,27 +110,27 @@ export class LivenessProbe {
   }
 
   /** Notes the answer to any request. */
-  hear(server: string, sign: ProbeResponse | undefined): void {
-    this.#term = sign?.term ?? this.#term;
-    if (sign?.node === undefined) return;
-    const isSame = !this.#nodes.has(server) || this.#nodes.get(server) === sign.node;
-    this.#nodes.set(server, isSame ? sign.node : null);
+  hear(server: string, response: ProbeResponse | undefined): void {
+    this.#term = response?.term ?? this.#term;
+    if (response?.node === undefined) return;
+    const isSame = !this.#nodes.has(server) || this.#nodes.get(server) === response.node;
+    this.#nodes.set(server, isSame ? response.node : null);
   }
 
-  /** Notes that a server may be out of reach. */
+  /** Marks a server as possibly unreachable. */
   lose(server: string): void {
-    if (!this.#lost.has(server)) this.#lost.set(server, { probeMs: -Infinity });
+    if (!this.#unreachable.has(server)) this.#unreachable.set(server, { probeMs: -Infinity });
   }
 
   /** Stops probing a server, because it has answered or isn't used any more. */
   forget(server: string): void {
-    this.#lost.get(server)?.probe?.abort();
-    this.#lost.delete(server);
+    this.#unreachable.get(server)?.probe?.abort();
+    this.#unreachable.delete(server);
   }
 
   /** True if calls should avoid a server. Only this starts probes, so idle clients send none. */
   isOutOfReach(server: string): boolean {
-    const lost = this.#lost.get(server);
+    const lost = this.#unreachable.get(server);
     // Behind a load balancer, a failure says little about the next call.
     if (lost === undefined || this.isBalanced(server)) return false;
     const { clock, ask } = this.#parts;
@@ -154,7 +154,7 @@ export class LivenessProbe {
 
   /** Ends the probes. */
   close(): void {
-    for (const server of this.#lost.keys()) this.forget(server);
+    for (const server of this.#unreachable.keys()) this.forget(server);
   }
 
   /** True if several nodes have answered at this address. */
@@ -186,7 +186,8 @@ export class LivenessProbe {
       if (!isDue()) await (round = this.#join(server)).sight;
       round = undefined;
       if (isOver) return;
-      // After the first copy, they go in pairs. One of hundreds of reads is unlucky many times.
+      // Later copies are sent in pairs, because among hundreds of reads, one may hit the hanging
+      // node many times.
       const dueCount = isDue() ? Math.min(count + 1, 2, hedges.countMax - count) : 0;
       count += dueCount;
       const nextMs =
@@ -203,7 +204,7 @@ export class LivenessProbe {
     };
   }
 
-  /** A load balancer's address, repeated, because one question may reach a node that hangs. */
+  /** A load balancer's address, repeated, because one probe may reach a node that hangs. */
   turnsAt(server: string): string[] {
     return Array<string>(this.isBalanced(server) ? balanced.questionCount : 0).fill(server);
   }
@@ -254,7 +255,7 @@ export class LivenessProbe {
     if (this.#limitsMs.size > balanced.kindsMax) this.#limitsMs.delete(oldest);
   }
 
-  /** Returns the round about a server that is under way or has just ended, or starts one. */
+  /** Joins the server's current or just finished round of probes, or starts a new one. */
   #join(server: string): Round {
     const { clock } = this.#parts;
     const known = this.#rounds.get(server);
@@ -263,7 +264,7 @@ export class LivenessProbe {
       return known;
     }
     const unwanted = new AbortController();
-    const sight = this.#look(server, unwanted.signal).finally(() => {
+    const sight = this.#runRound(server, unwanted.signal).finally(() => {
       round.untilMs = clock.now() + overdueMs / 2;
     });
     const round: Round = { sight, unwanted, waitingCount: 1, untilMs: Infinity };
@@ -271,9 +272,9 @@ export class LivenessProbe {
     return round;
   }
 
-  /** Never rejects. */
-  async #look(server: string, unwanted: AbortSignal): Promise<ProbeResult> {
-    const questions = linkedAbort(unwanted);
+  /** Probes a server and some others once. Never rejects. */
+  async #runRound(server: string, unwanted: AbortSignal): Promise<ProbeResult> {
+    const requests = linkedAbort(unwanted);
     const { clock, othersThan, onSilent } = this.#parts;
     const waitMs = this.#roundMs;
     const quickMs = clock.now() + waitMs / 2;
@@ -282,19 +283,19 @@ export class LivenessProbe {
     const terms: number[] = [];
     const quick = new Set<string>();
     const ask = async (asked: string): Promise<void> => {
-      // A refusal isn't silence. A proxy may refuse the question, and serve other requests.
-      const sign = await this.#parts.ask(asked, questions.signal).catch(() => undefined);
-      if (questions.signal.aborted) return;
+      // A refusal isn't silence. A proxy may refuse the probe, and serve other requests.
+      const response = await this.#parts.ask(asked, requests.signal).catch(() => undefined);
+      if (requests.signal.aborted) return;
       pending.splice(pending.indexOf(asked), 1);
-      this.hear(asked, sign);
-      if (sign !== undefined) terms.push(sign.term);
-      if (sign !== undefined && clock.now() <= quickMs) quick.add(asked);
-      if (pending.length === 0) questions.end();
+      this.hear(asked, response);
+      if (response !== undefined) terms.push(response.term);
+      if (response !== undefined && clock.now() <= quickMs) quick.add(asked);
+      if (pending.length === 0) requests.end();
     };
     for (const asked of [...pending]) void ask(asked);
     // An abort only means that there is nothing more to wait for.
-    await sleep(clock, waitMs, questions.signal).catch(() => undefined);
-    questions.end();
+    await sleep(clock, waitMs, requests.signal).catch(() => undefined);
+    requests.end();
     if (unwanted.aborted) return { isSilent: false, term: undefined };
     const isSlow = quick.size === 0 && pending.length > 0;
     this.#roundMs = isSlow ? Math.min(2 * waitMs, roundMs.mostMs) : roundMs.leastMs;

@@ -1,6 +1,6 @@
 /**
- * What a log offers in both clients: reads, loops, keys, queues, schedules and cursors. Each client
- * adds its own appends, and a `RecordTransport` that gets the records.
+ * The base class of a log in both clients: reads, consumers, keys, queues, schedules and cursors.
+ * Each client adds its own appends, and a `RecordTransport` that gets the records.
  *
  * Invariant: each request names the log, or the cursor, by its id. So even a request that arrives
  * late never reaches a later log with the same name, and never deletes a later cursor.
@@ -74,7 +74,7 @@ export interface SetCursorOptions extends CallOptions {
   readonly reset?: boolean | undefined;
 }
 
-/** The records to read. `signal` aborts when the caller's signal does, or at the time limit. */
+/** The records to read. `signal` aborts when the caller's signal does, or at the timeout. */
 export interface Range extends Deadline {
   readonly from: From;
   /** True: wait for new records at the end of the log. */
@@ -83,7 +83,7 @@ export interface Range extends Deadline {
   readonly match?: RecordMatch | undefined;
   readonly consistency: Consistency;
   readonly limit: ConsumerTimeout;
-  /** That of an earlier reader, if this one continues its work. */
+  /** The bookmark of an earlier reader, if this one continues its work. */
   readonly bookmark?: Bookmark | undefined;
   /**
    * For a reader that must see every tombstone: the log's `purgeCount` before its first read. It
@@ -103,13 +103,13 @@ export interface RecordTransport<Item, Value, Terms extends KeyTerms>
   ) => Promise<FirstRecords<object> | undefined>;
   /** Waits until a read of a key may start. @returns The function to call at its end. */
   readonly admitKeyRead?: (limits: Deadline) => Promise<() => void>;
-  /** Finds the offset at which a loop from there would start. */
+  /** Resolves `from` to the offset at which a consumer would start. */
   offsetOf(from: From, consistency: Consistency, limits: Deadline): Promise<number>;
   /**
    * Yields the records in groups, each of which ends early if the signal aborts. A number says that
-   * the loop has no further record before this offset. Stubs are left out.
+   * the consumer has no further record before this offset. Stubs are left out.
    *
-   * @param loop The loop that the records belong to, if it has a cursor.
+   * @param loop The consumer that the records belong to, if it has a cursor.
    */
   records(range: Range, loop?: CursorLoop): AsyncIterable<Generator<Item, void> | number>;
   /** Returns what a table keeps of an untyped record, or undefined if it removes its key. */
@@ -119,10 +119,10 @@ export interface RecordTransport<Item, Value, Terms extends KeyTerms>
   readonly attendLoop?: ConsumerWrapper | undefined;
 }
 
-/** Like `CallWrapper`, for each loop over records. */
+/** Like `CallWrapper`, for each consumer. */
 export type ConsumerWrapper = <T>(loop: Loop<T>, options: ConsumeOptions) => Loop<T>;
 
-/** What a log is made of. Its typed views share these parts. */
+/** The dependencies of a log, which its typed views share. */
 export interface LogParts<Item, Terms extends KeyTerms> {
   readonly log: LogLookup;
   readonly calls: Calls;
@@ -144,21 +144,21 @@ interface Delivery<Item> extends InternalOptions {
   readonly left: AbortSignal;
   readonly ready: Ready<Item>;
   readonly loop?: CursorLoop | undefined;
-  /** For a loop that reads ahead of the program: takes over its progress, and its time limit. */
+  /** For a consumer that reads ahead: replaces the usual progress callback and timeout. */
   readonly ahead?: { readonly pass: (offset: number) => void; readonly limit: ConsumerTimeout };
 }
 
-/** The options of a loop that programs can't give. */
+/** Consumer options that only the client itself can set. */
 interface InternalOptions extends Pick<Range, "bookmark" | "purgeCount"> {
   /** Only with `key`: as in `KeyMatch`. */
   readonly last?: number | undefined;
-  /** Hears that no further record before this offset matches. */
+  /** Called with an offset before which no further record matches. */
   readonly onProgress?: ((offset: number) => void) | undefined;
 }
 
 /**
- * A log, without its appends. `CursorItem` is a record from a loop with a cursor, and `Planned` the
- * value of a schedule or a job.
+ * A log, without its appends. `CursorItem` is a record from a consumer with a cursor, and `Planned`
+ * the value of a schedule or a job.
  */
 export class LogBase<
   Item extends Keyed & Markable,
@@ -201,8 +201,8 @@ export class LogBase<
    */
   async read(offset: number, options: ReadOptions = {}): Promise<Item> {
     checkOffset(offset);
-    const read = async (...terms: [Consistency, Deadline]): Promise<Item> =>
-      this.#transport.read(offset, ...terms);
+    const read = async (...args: [Consistency, Deadline]): Promise<Item> =>
+      this.#transport.read(offset, ...args);
     return this.#ask(options, read, undefined, { log: this.#log.name, recordOffset: offset });
   }
 
@@ -210,7 +210,7 @@ export class LogBase<
    * Returns the offset that the next record will get: one above the offset of the newest record.
    */
   async endOffset(options: ReadOptions = {}): Promise<number> {
-    return this.#ask(options, async (...terms) => this.#transport.offsetOf("latest", ...terms));
+    return this.#ask(options, async (...args) => this.#transport.offsetOf("latest", ...args));
   }
 
   async #ask<T>(
@@ -300,12 +300,12 @@ export class LogBase<
     checkBatches(given);
     const { max = 1000, waitMs = given.follow === true ? 0 : 100, ...options } = given;
     const read = (range: ConsumeOptions, loop?: CursorLoop): Loop<Item[]> =>
-      this.#lists(range, { max, waitMs, left }, loop);
+      this.#readBatches(range, { max, waitMs, left }, loop);
     const { cursor } = options;
     yield* cursor === undefined ? read(options) : this.#recordsFrom(cursor, options, left, read);
   }
 
-  async *#lists(
+  async *#readBatches(
     options: ConsumeOptions & TypedConsumeOptions<object>,
     { left, ...size }: { max: number; waitMs: number; left: AbortSignal },
     loop: CursorLoop | undefined,
@@ -314,11 +314,11 @@ export class LogBase<
     const { signal } = open;
     const { clock } = this.#calls.parts;
     const onProgress = progressOf(loop, options.onProgress);
-    const lists = new RecordBatcher<Item>({ clock, signal, onProgress, ...size });
+    const batcher = new RecordBatcher<Item>({ clock, signal, onProgress, ...size });
     const inOrder = <Found extends unknown[]>(callback?: (...found: Found) => unknown) =>
       callback &&
       (async (...found: Found): Promise<unknown> => {
-        await lists.until("handled");
+        await batcher.until("handled");
         return callback(...found);
       });
     const range = {
@@ -327,13 +327,13 @@ export class LogBase<
       onErased: inOrder(options.onErased),
     };
     const limit = this.#limitOf(options);
-    const ahead = { pass: (offset: number) => lists.pass(offset), limit };
+    const ahead = { pass: (offset: number) => batcher.pass(offset), limit };
     const records = this.#records(range, { left: signal, ready: {}, loop, ahead });
-    void lists.fill(options.limit === undefined ? records : firstOf(records, options.limit));
+    void batcher.fill(options.limit === undefined ? records : firstOf(records, options.limit));
     try {
-      for (let list = await lists.take(); list !== undefined; list = await lists.take()) {
+      for (let batch = await batcher.take(); batch !== undefined; batch = await batcher.take()) {
         limit.pause();
-        yield list;
+        yield batch;
         limit.resume();
       }
     } finally {
@@ -356,7 +356,7 @@ export class LogBase<
     return this.#transport.attendLoop?.(loop, options) ?? loop;
   }
 
-  /** Reads from where a cursor stands. */
+  /** Reads from a cursor's offset. */
   async *#recordsFrom<Given extends Item | Item[]>(
     name: string,
     options: ConsumeOptions,
@@ -464,7 +464,7 @@ export class LogBase<
       log: this.#log,
       transport: this.#transport,
       admit: admitKeyRead && (async (options) => this.#log.run(options, [], admitKeyRead)),
-      // The stream adds what a typed record has besides.
+      // These records are untyped. The stream adds their `data`.
       readFirst:
         readKey &&
         (async (options, last) => {
@@ -519,9 +519,9 @@ export class LogBase<
     warnOfUndefined(this.#calls, "table", options, this.#log.context);
     const transport = this.#transport;
     const untyped = this.#untyped();
-    const end = async (...terms: [Consistency, Deadline]): Promise<number> =>
-      transport.offsetOf("latest", ...terms);
-    // The loop that follows must be reading the same log as the first one.
+    const end = async (...args: [Consistency, Deadline]): Promise<number> =>
+      transport.offsetOf("latest", ...args);
+    // The consumer that follows must be reading the same log as the first one.
     const bookmark = new Bookmark();
     return Table.open<Item>(
       {

@@ -1,5 +1,6 @@
 /**
- * The id of a log, which requests carry in addition to its name. The default log is log 0.
+ * Looks up and caches a log's id, which requests carry in addition to its name. The default log has
+ * id 0.
  *
  * Invariant: the id is looked up on first use and never changes. If the log is deleted and a new
  * log gets its name, nothing that was meant for the old log reaches the new one. Requests carry the
@@ -36,7 +37,7 @@ interface Finder extends Omit<Deadline, "deadlineMs"> {
   readonly deadlineMs?: number;
   /** False if its calls have ended meanwhile. They must not create the log then. */
   readonly isWanted?: () => boolean;
-  /** The answer that another append has got for it. */
+  /** The error from another append's lookup, which applies to this append too. */
   refusal?: ProglogError;
 }
 
@@ -61,14 +62,14 @@ export class LogLookup {
   readonly order: AppendOrder;
   /** What the log's `ready()` waits for. */
   readonly readiness = new Readiness();
-  /** For what appends must ask before they are sent, besides the log's id. */
+  /** Shares the other lookups that appends need before they are sent, such as that of a queue. */
   readonly lookups = new SharedLookups();
   /** If defined, the first call creates a missing log with these settings. */
   #newSettings: LogSettings | undefined;
   readonly #unused = new UnusedSettings(this);
   /** True if the program shouldn't be told that the log is only the first partition of a topic. */
   knowsOfPartitions = false;
-  /** Called when so many other logs were opened that the program may be done with this one. */
+  /** Called when this log is evicted from the recently opened logs. */
   onUnused: (() => void) | undefined;
   #retainCount = 0;
   #isMissing = false;
@@ -86,7 +87,7 @@ export class LogLookup {
   readonly #holds = new Set<Promise<void>>();
   /** The appends that wait for the log's id. The buffers of the client limit their number. */
   readonly #finders = new Set<Finder>();
-  readonly #findTurns = new Semaphore({ placesMax: 1, waitingMax: Infinity });
+  readonly #findLock = new Semaphore({ placesMax: 1, waitingMax: Infinity });
 
   constructor(name: string, calls: Calls) {
     this.name = name;
@@ -128,7 +129,7 @@ export class LogLookup {
     return this.#id === 0 || this.#isConfirmed;
   }
 
-  /** While appends must wait, a promise to await before looking here again. It never rejects. */
+  /** Set while appends are on hold. Await it, and then check again. It never rejects. */
   get hold(): Promise<void> | undefined {
     return this.#holds.size === 0 ? undefined : this.#holds.values().next().value;
   }
@@ -144,7 +145,7 @@ export class LogLookup {
     };
   }
 
-  /** Hears the leader's answer to a change of the log with this name. */
+  /** Handles the leader's answer to a change of the log with this name. */
   changed({ id, isDeleted, askedMs }: LogChange): void {
     if (isDeleted) this.#deletionCount += 1;
     if (this.#id === undefined || (id === this.#id && !isDeleted)) return;
@@ -158,7 +159,10 @@ export class LogLookup {
     this.#listeners.push(listener);
   }
 
-  /** Only for a log that is gone, because later calls get new producers, with a new order. */
+  /**
+   * Marks the log as deleted. Call this only if that is certain, because later calls get new
+   * producers, which aren't ordered with the old ones.
+   */
   #miss(): void {
     if (this.#id === 0) return;
     this.#isMissing = true;
@@ -166,7 +170,9 @@ export class LogLookup {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Hears the error of its own request. A log that was never found may yet be created. */
+  /**
+   * Handles an error from a request for this log. A log that was never found may yet be created.
+   */
   note(error: unknown): void {
     if (this.#id !== undefined && hasCode(error, "unknown-log")) {
       const { log = this.name, logId = this.#id } = error.fields;
@@ -175,7 +181,7 @@ export class LogLookup {
     if (hasCode(error, "tombstones-purged")) this.#purgeCount = Number(error.fields["purgeCount"]);
   }
 
-  /** Names this log in an error, so that a call to another log doesn't take that for deleted. */
+  /** Names this log in an `unknown-log` error, so that another log isn't mistaken for deleted. */
   owned(cause: ProglogError): ProglogError {
     const { code, message, outcome } = cause;
     if (code !== "unknown-log") return cause;
@@ -275,7 +281,7 @@ export class LogLookup {
       if (!this.isSure) await this.calls.lookups.run(limits.signal, async () => this.#ask(finder));
     };
     this.#finders.add(finder);
-    await this.#findTurns.run(limits.signal, ask).finally(() => this.#finders.delete(finder));
+    await this.#findLock.run(limits.signal, ask).finally(() => this.#finders.delete(finder));
   }
 
   async #ask(finder: Finder): Promise<void> {
@@ -296,7 +302,7 @@ export class LogLookup {
     }
   }
 
-  /** Returns the id. Warns once if a loop, a table or a queue may take the log for its topic. */
+  /** Returns the id. Warns once if a consumer, a table or a queue reads just partition 0. */
   #idFor(use: "append" | "loop" | undefined): number {
     const { name, id } = this;
     const count = this.#partitions;
@@ -310,7 +316,7 @@ export class LogLookup {
     return id;
   }
 
-  /** Tells the program of a likely mistake, unless it has already heard of this topic. */
+  /** Warns the program of a likely mistake, at most once per `topic`. */
   warn(message: string, topic = message): void {
     if (this.#warnings.has(topic) || this.#warnings.size >= warningsMax) return;
     this.#warnings.add(topic);
@@ -334,7 +340,7 @@ export class LogLookup {
     return startOffset;
   }
 
-  /** Asks what the log removes. A node that is behind says too low a count, which is safe. */
+  /** Fetches the compaction settings. A lagging node's `purgeCount` may be low, which is safe. */
   async removals(limits: Deadline): Promise<Removals> {
     try {
       const log = await this.calls.ask("findLog", { log: this.name }, limits);
@@ -342,7 +348,8 @@ export class LogLookup {
     } catch (error) {
       // Release 0.1.0 doesn't have this call.
       if (hasCode(error, "not-found")) return {};
-      // A token for some keys may not ask. Its table assumes the worst, and learns from errors.
+      // A key-scoped token is denied this call. Its table assumes the worst, and learns from
+      // errors.
       if (hasCode(error, "permission-denied"))
         return { compact: true, purgeCount: this.#purgeCount };
       throw error;

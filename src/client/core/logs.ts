@@ -116,8 +116,8 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   }
 
   /**
-   * A program that returns to a released log needs more open logs. Each new object would otherwise
-   * take a producer id, and make the cluster forget one of another client.
+   * Grows the cache when the program reopens an evicted log. Each new object would otherwise take a
+   * producer id, and make the cluster forget one of another client.
    */
   #noteReturn(lookup: LogLookup, isNew: boolean): void {
     const creation = this.#evicted.get(lookup.name);
@@ -194,7 +194,10 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
     });
   }
 
-  /** Returns a function for each log that the leader names. Earlier ones of its name are gone. */
+  /**
+   * Returns a callback for each log in the leader's answer. It marks earlier logs with the same
+   * name as deleted.
+   */
   beginChange({ isDeleted = false } = {}): (log: Pick<LogDescription, "name" | "id">) => void {
     const askedMs = this.#calls.parts.clock.now();
     return ({ name, id }) => this.#open.get(name)?.lookup.changed({ id, isDeleted, askedMs });
@@ -223,8 +226,8 @@ function checkName(name: unknown): void {
 function settingsOf(settings: LogSettings): LogSettings {
   const wrong = wrongSetting(settings);
   if (wrong === undefined) return pickSettings(settings);
-  const right = wrong.isSwitch ? "true or false" : "a non-negative integer";
-  throw invalid(`Option ${wrong.name} must be ${right}.`);
+  const expected = wrong.isSwitch ? "true or false" : "a non-negative integer";
+  throw invalid(`Option ${wrong.name} must be ${expected}.`);
 }
 
 /** What the option `create` asks for; undefined if the log must exist. @throws ProglogError */

@@ -1,5 +1,5 @@
 /**
- * Keeps the process alive while a call is under way.
+ * Keeps the process alive while a call is in flight.
  *
  * The clock's timers don't keep the process alive, and while no node can be reached there is no
  * socket either. Without `ProcessKeepAlive`, a program that awaits a retry would simply exit.

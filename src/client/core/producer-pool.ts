@@ -1,5 +1,5 @@
 /**
- * Keeps separate producers for appends that wait for more copies than the commit needs.
+ * A pool of separate producers for appends that wait for replication beyond the commit (`w`).
  *
  * Such an append keeps its producer busy until the copies exist, or until its timeout if a member
  * is down. So each such append gets an idle producer, and doesn't delay other calls. Producers are

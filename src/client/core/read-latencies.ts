@@ -1,6 +1,6 @@
 /**
- * Knows how long each server takes to answer a read, so that reads avoid one that is much slower
- * than another, because of its disk or its distance (ADR-0070).
+ * Tracks the read latency of each server, so that reads avoid one that is much slower than another,
+ * because of its disk or its distance (ADR-0070).
  *
  * Invariants: of any list of servers, at least one isn't slow. A slow server gets reads again after
  * a pause, because only a read shows that it has recovered.
@@ -11,7 +11,7 @@ import type { Clock } from "../../common/clock.js";
 const slowness = { factor: 3, marginMs: 5 };
 /** A slow server is avoided for this many times as long as its last read took. */
 const pause = { factor: 50, maxMs: 30_000 };
-/** What is assumed of a server without recent reads. It gets one if the others are much slower. */
+/** The assumed latency of a server without recent reads. It's tried if others are much slower. */
 const unknownMs = 5;
 const memoryMs = 60_000;
 /** Of the newest 8 reads, the third slowest counts. So a handshake or a hiccup changes nothing. */
@@ -27,7 +27,7 @@ interface Latencies {
 
 export class ReadLatencies {
   readonly #clock: Pick<Clock, "now">;
-  readonly #times = new Map<string, Latencies>();
+  readonly #latencies = new Map<string, Latencies>();
 
   constructor(clock: Pick<Clock, "now">) {
     this.#clock = clock;
@@ -39,18 +39,24 @@ export class ReadLatencies {
     if (newestMs.push(lastMs) > reads.countMax) newestMs.shift();
     const usualMs =
       new Float64Array(newestMs).sort()[Math.max(0, newestMs.length - reads.rank)] ?? 0;
-    this.#times.set(server, { newestMs, usualMs, lastMs, notedMs: this.#clock.now() });
+    this.#latencies.set(server, { newestMs, usualMs, lastMs, notedMs: this.#clock.now() });
   }
 
   /** Keeps a server that has failed from making others seem slow. The caller avoids it. */
   failed(server: string): void {
     const newestMs = this.#recent(server)?.newestMs ?? [];
-    this.#times.set(server, { newestMs, usualMs: Infinity, lastMs: 0, notedMs: this.#clock.now() });
+    this.#latencies.set(server, {
+      newestMs,
+      usualMs: Infinity,
+      lastMs: 0,
+      notedMs: this.#clock.now(),
+    });
   }
 
   /** Forgets all other servers. */
   keepOnly(servers: ReadonlySet<string>): void {
-    for (const server of this.#times.keys()) if (!servers.has(server)) this.#times.delete(server);
+    for (const server of this.#latencies.keys())
+      if (!servers.has(server)) this.#latencies.delete(server);
   }
 
   /** Returns the servers that aren't slow compared with the others, in the same order. */
@@ -58,7 +64,7 @@ export class ReadLatencies {
     const bestMs = Math.min(...servers.map((server) => this.#usualOf(server)));
     const limitMs = slowness.factor * bestMs + slowness.marginMs;
     return servers.filter((server) => {
-      const times = this.#times.get(server);
+      const times = this.#latencies.get(server);
       if (times === undefined || times.newestMs.length < reads.rank) return true;
       if (Math.min(times.usualMs, times.lastMs) <= limitMs) return true;
       const pauseMs = Math.min(pause.maxMs, pause.factor * times.lastMs);
@@ -78,7 +84,7 @@ export class ReadLatencies {
   }
 
   #recent(server: string): Latencies | undefined {
-    const times = this.#times.get(server);
+    const times = this.#latencies.get(server);
     return times !== undefined && this.#clock.now() - times.notedMs < memoryMs ? times : undefined;
   }
 }

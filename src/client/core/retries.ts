@@ -18,7 +18,7 @@ export interface Deadline {
   readonly deadlineMs: number;
   /** The trace that the calls belong to, if it isn't that of the calling code. */
   readonly traceparent?: string | undefined;
-  /** Hears why the call is still under way, for a caller who may give up before the deadline. */
+  /** Reports why the call is still in flight, to a caller that may give up before the deadline. */
   readonly onFailure?: (error: ProglogError) => void;
 }
 
@@ -32,7 +32,7 @@ export interface Try extends Deadline, Omit<Limits, "signal"> {
 export interface Route {
   /** Returns the server for the next try. @throws ProglogError if there is none. */
   next(limits: Deadline): string | Promise<string>;
-  /** Hears how a try has ended. `error` is undefined after a success. */
+  /** Records the result of a try. `error` is undefined after a success. */
   note(server: string, error: ProglogError | undefined): void;
   /** How long to pause after a failed try: 0 for no pause, and Infinity to give up. */
   pauseMs(attempt: number): number;
@@ -59,7 +59,7 @@ export const readRules: Rules = { kind: "read", repeat: "safe" };
 const tryMs = { baseMs: 1000, slowMs: 4000, maxMs: 8000 };
 
 /** Refusals of a change that may go away soon, or at another server. */
-const passing: ReadonlySet<string> = new Set([
+const transientCodes: ReadonlySet<string> = new Set([
   ...["not-leader", "no-leader", "no-quorum", "cannot-confirm", "unavailable", "overloaded"],
 ]);
 
@@ -95,19 +95,19 @@ export async function withRetries<T>(
         server = undefined;
         if (isWrite && error.outcome === "unknown") unsure = error;
         if (route.check !== undefined) await route.check(error, limits);
-        else if (!isPassing(error, rules, route))
+        else if (!isTransient(error, rules, route))
           throw unsure ? withOutcome(error, "unknown") : error;
-        // A node's answer explains more than a silence, and so does a try that wasn't cut short.
+        // Keep the more useful error: a node's answer, or that of a try that wasn't cut short.
         const isKept = last?.code !== "unavailable" || clock.now() >= deadlineMs;
         last = isKept && error.code === "unavailable" ? (last ?? error) : error;
         limits.onFailure?.(last);
         isOverloaded = error.code === "overloaded";
       }
       let pauseMs = route.pauseMs(attempt);
-      if (pauseMs > 0 && isOverloaded) pauseMs = Math.max(pauseMs, reliefMs(attempt));
+      if (pauseMs > 0 && isOverloaded) pauseMs = Math.max(pauseMs, overloadPauseMs(attempt));
       if (pauseMs === 0 && clock.now() < deadlineMs) continue;
-      const goesOn = pauseMs < Infinity && (await backOffBeforeRetry(clock, pauseMs, limits));
-      if (!goesOn) throw unsure ?? last;
+      const shouldRetry = pauseMs < Infinity && (await backOffBeforeRetry(clock, pauseMs, limits));
+      if (!shouldRetry) throw unsure ?? last;
     }
   } catch (error) {
     if (!isWrite || !isClosing(error)) throw error;
@@ -116,7 +116,7 @@ export async function withRetries<T>(
 }
 
 /** The least pause after `overloaded`. Some routes keep their own pauses short. */
-function reliefMs(attempt: number): number {
+function overloadPauseMs(attempt: number): number {
   return Math.min(500, 10 * 2 ** attempt);
 }
 
@@ -126,9 +126,11 @@ function tryMsOf({ repeat, isSlow, waitMs = 0, tryMsMax }: Rules, attempt: numbe
   return waitMs + Math.min(tryMs.maxMs, baseMs * 2 ** Math.min(attempt, 10));
 }
 
-function isPassing(error: ProglogError, { kind, repeat }: Rules, route: Route): boolean {
+function isTransient(error: ProglogError, { kind, repeat }: Rules, route: Route): boolean {
   const { code, outcome, retryable } = error;
   if (kind === "read") return retryable;
   if (repeat === "safe") return outcome === "unknown" || retryable;
-  return outcome !== "unknown" && retryable && (route.isPatient === true || passing.has(code));
+  return (
+    outcome !== "unknown" && retryable && (route.isPatient === true || transientCodes.has(code))
+  );
 }

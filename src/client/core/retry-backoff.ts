@@ -1,5 +1,5 @@
 /**
- * The pause between two tries of a call.
+ * Waits between two tries of a call.
  *
  * Invariant: a pause never lasts beyond the deadline of its call.
  */

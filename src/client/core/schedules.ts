@@ -1,6 +1,6 @@
 /**
- * The schedules of a log, as both clients offer them. They check the types of a rule, but only the
- * leader can judge a cron expression or a zone.
+ * Creates, lists, runs and deletes a log's schedules, for both clients. The client checks the types
+ * in a rule, but only the leader can validate a cron expression or a time zone.
  */
 import { hasRules, headersOfRules, ruleNames } from "../../common/api/job-options.js";
 import type { JobRules } from "../../common/api/job-options.js";
@@ -25,7 +25,10 @@ export interface ScheduleOptions extends CallOptions, JobRules, Omit<RecordInput
 /** The value of a schedule in an untyped log. A plain object or an array is stored as JSON. */
 export type ScheduleValue = RecordValue | object;
 
-/** Other objects, such as a `Map` or a promise, would lose their content as JSON. */
+/**
+ * Encodes plain objects and arrays as JSON. Others, such as a `Map` or a promise, would lose their
+ * content.
+ */
 export function untypedValueOf(value: unknown): RecordValue {
   // A test runner may have its own `Object`, so the prototype isn't compared.
   const isObject = typeof value === "object" && value !== null;

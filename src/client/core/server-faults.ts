@@ -1,6 +1,6 @@
 /**
- * Lets a read pass over servers that can't serve it although others may: those of an older release,
- * and those whose copy of a record is damaged.
+ * Lets a read skip servers that can't serve it although others may: those of an older release, and
+ * those whose copy of a record is damaged.
  *
  * The read gives up once it has tried every server, and each has failed in this way.
  */
@@ -29,7 +29,7 @@ export function skipFaultyServers(route: Route): Route {
     },
     async check(error, limits) {
       if (isServerFault(error)) {
-        // A server that has the call explains more than one that lacks it.
+        // Prefer the error of a server that supports the call, because it explains more.
         if (isRoundOver) throw [...round.values()].find(hasCall) ?? error;
       } else if (route.check !== undefined) await route.check(error, limits);
       else if (!error.retryable) throw error;

@@ -6,7 +6,7 @@
  * producers that hold little.
  *
  * Invariants: no producer holds more than the limit. All together hold less than the limit, the
- * reserve and one append. Producers that wait for room take turns.
+ * reserve and one append. Producers that wait for space take turns.
  */
 
 /** The size of the reserve, as a share of the limit. */
@@ -16,11 +16,11 @@ const littleShare = 1 / 64;
 
 export class SharedBuffer {
   readonly limit: number;
-  /** The calls of all producers that wait for room. */
+  /** The number of calls that wait for space, across all producers. */
   waitingCount = 0;
   #used = 0;
-  /** The turns of the producers that wait for room. The first has waited longest. */
-  readonly #line = new Set<() => void>();
+  /** The callbacks of the producers that wait for space, oldest first. */
+  readonly #waiters = new Set<() => void>();
 
   constructor(limit: number) {
     this.limit = limit;
@@ -45,24 +45,24 @@ export class SharedBuffer {
     this.#used += amount;
   }
 
-  /** Frees room, and gives turns to the producers that wait. */
+  /** Frees space, and wakes the waiting producers in order. */
   giveBack(amount: number): void {
     this.#used -= amount;
-    for (const turn of this.#line) {
+    for (const turn of this.#waiters) {
       if (this.#isExhausted) return;
       turn();
     }
   }
 
   /**
-   * Calls `turn` whenever there may be room. A producer that takes some must leave the line, and
-   * join it again if it needs more.
+   * Calls `turn` whenever there may be space. A producer that takes some must leave the queue, and
+   * rejoin it if it needs more.
    */
   joinLine(turn: () => void): void {
-    this.#line.add(turn);
+    this.#waiters.add(turn);
   }
 
   leaveLine(turn: () => void): void {
-    this.#line.delete(turn);
+    this.#waiters.delete(turn);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Lets the appends of one log share the look-ups that they wait for, such as that of a queue.
+ * Lets the appends of one log share the lookups that they wait for, such as that of a queue.
  *
  * Invariant: a caller gets the answer to a request that was sent after its call. So sharing never
  * makes an answer stale.
@@ -16,13 +16,13 @@ interface Round {
   deadlineMs: number;
 }
 
-/** The most look-ups of one log in flight. */
+/** The most lookups of one log in flight. */
 const inFlightMax = 32;
 
 export class SharedLookups {
   /** The rounds that haven't been sent. The client's buffer limits the number of callers. */
   readonly #unsent = new Map<string, Round>();
-  readonly #places = new Semaphore({ placesMax: inFlightMax, waitingMax: Infinity });
+  readonly #permits = new Semaphore({ placesMax: inFlightMax, waitingMax: Infinity });
 
   /**
    * @param question Callers with the same question share one call of `ask`.
@@ -55,8 +55,8 @@ export class SharedLookups {
       this.#close(question, round);
       return ask({ signal, deadlineMs: round.deadlineMs });
     };
-    // Calls that the program makes in one go share the first request.
-    const answer = Promise.resolve().then(async () => this.#places.run(signal, send));
+    // Calls that the program makes synchronously share the first request.
+    const answer = Promise.resolve().then(async () => this.#permits.run(signal, send));
     const round = { answer, unwanted, callerCount: 0, deadlineMs: -Infinity };
     this.#unsent.set(question, round);
     return round;

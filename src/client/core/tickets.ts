@@ -1,9 +1,9 @@
 /**
- * Sends a change with a ticket from the leader, so that a try which is held up on its way can't
- * undo a later change (ADR-0038).
+ * Sends a change with a ticket from the leader, so that a delayed try can't undo a later change
+ * (ADR-0038).
  *
  * Invariant: a new ticket is taken only while the call is open, and only after a refusal of the
- * last one. All other tries have the same ticket, so the leader knows them as repeats.
+ * last one. All other tries have the same ticket, so the leader recognizes them as duplicates.
  */
 import { ProglogError } from "../../common/errors.js";
 import { beforeChange, hasCode, withOutcome } from "./errors.js";
@@ -28,15 +28,15 @@ export async function withTicket<T>({ take, send, hasTime }: TicketSteps<T>): Pr
       if (!(error instanceof ProglogError)) throw error;
       isUnsure ||= error.outcome === "unknown";
       const isTooOld: boolean = canUseTickets && error.fields["field"] === "ticket";
-      const goesOn = (isTooOld || error.code === "ticket-outdated") && hasTime();
-      if (!goesOn) throw isUnsure ? withOutcome(error, "unknown") : error;
+      const shouldRetry = (isTooOld || error.code === "ticket-outdated") && hasTime();
+      if (!shouldRetry) throw isUnsure ? withOutcome(error, "unknown") : error;
       // Servers of two releases can share an address, and one of them has refused the ticket.
       if (isTooOld) canUseTickets = false;
     }
   }
 }
 
-/** Before release 0.4.0, a server doesn't know the call. A newer one says so of an old leader. */
+/** Falls back to no ticket if the server, or its leader, is older than release 0.4.0. */
 function noneIfOld(error: unknown): undefined {
   if (hasCode(error, "not-found") || hasCode(error, "unsafe-change")) return undefined;
   throw error;

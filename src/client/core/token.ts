@@ -1,6 +1,7 @@
 /**
- * A client's token: a fixed text, or a function that is asked again after a server has refused it.
- * It's also asked after a denial, because the program may have another user or new rights by now.
+ * Validates, caches and refreshes a client's token. The `token` option is a fixed string, or a
+ * function that is called again after a server has rejected its token. It's also called after
+ * `permission-denied`, because the program may have another user or new permissions by now.
  *
  * A token travels in a header, so it has only printable ASCII characters. No error contains one.
  *
@@ -12,13 +13,13 @@ import { ProglogError } from "../../common/errors.js";
 import { hasCode } from "./errors.js";
 
 const form = "1 to 8192 ASCII characters without spaces";
-/** How long the function may take. Then the next try asks it again. */
+/** The timeout of the token function. After it, the next try calls the function again. */
 const askMsMax = 10_000;
 /** After the function has failed, calls get its error for this long. */
 const failedMs = 250;
 /** A refusal after this time may mean that the token was good, and has expired since. */
 const acceptedMs = 1000;
-/** A stream that starts this soon after a denial has brought a new token is the second try. */
+/** A stream counts as the second try if it starts this soon after a denial refreshed the token. */
 const secondTryMs = 2000;
 
 /** How a server refuses a token: as a whole, or for one call. */
@@ -35,10 +36,10 @@ export function checkToken(token: unknown): void {
   throw new ProglogError("invalid-request", `Option token must be a function, or ${form}.`);
 }
 
-/** One answer of the function. */
+/** The result of one call of the token function. */
 interface Grant {
   readonly token: Promise<string>;
-  /** True if it is a stream's second chance. */
+  /** True if the token was fetched for a retry after a refusal. */
   readonly isRetry: boolean;
   readonly isAfterDenial: boolean;
   answeredMs?: number;
@@ -68,7 +69,7 @@ export class TokenSource {
     return this.#current().token;
   }
 
-  /** Rises when a denial has brought a new token. Streams from before then have an older one. */
+  /** Increases when a denial refreshes the token. Streams of earlier epochs have an older token. */
   get epoch(): number {
     return this.#epoch;
   }
@@ -116,7 +117,8 @@ export class TokenSource {
   /**
    * Call this when a stream starts.
    *
-   * @returns A function that hears of its refusal, and says whether a new stream should be tried.
+   * @returns A function to call if the stream is refused. It returns whether a new stream should be
+   *   tried.
    */
   watchStream(): (wasAccepted: boolean, code?: RefusalCode) => boolean {
     const [grant, epoch] = [this.#current(), this.#epoch];

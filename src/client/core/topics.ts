@@ -1,6 +1,6 @@
 /**
- * The calls about Kafka's topics and groups, for the command. Programs use a Kafka client or REST,
- * so the package doesn't export them.
+ * The CLI's calls for Kafka topics and consumer groups. Programs use a Kafka client or REST, so the
+ * package doesn't export them.
  */
 import type {
   GroupDescription,

@@ -1,14 +1,14 @@
 /**
- * Limits how long a loop without `follow` waits for its next record, or for a node to confirm that
- * the log has no more.
+ * Limits how long a consumer without `follow` waits for its next record, or for a node to confirm
+ * that the log has no more.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 
-/** After fewer refusals, another server may still have room. */
+/** Warn after this many refusals. Before that, another server may still have capacity. */
 const refusalsMax = 5;
-/** A loop outlives the last two only if they come from a proxy. */
+/** A consumer retries after the last two codes only if they come from a proxy. */
 const refusals: ReadonlySet<string> = new Set([
   "overloaded",
   "unauthenticated",
@@ -18,22 +18,22 @@ const refusals: ReadonlySet<string> = new Set([
 export class ConsumerTimeout {
   readonly #clock: Clock;
   readonly timeoutMs: number | undefined;
-  /** The server that the loop reads from. The error names it if no try has failed. */
+  /** The server that the consumer reads from. The error names it if no try has failed. */
   server: string | undefined;
   readonly #late = new AbortController();
   #timer: Timer | undefined;
-  /** The offset that the loop waits for, if it waits. */
+  /** The offset that the consumer waits for, if it waits. */
   #next: number | undefined;
   #isPaused = false;
   /** Why the log couldn't be read since the last record. */
   #reason: ProglogError | undefined;
   readonly #onFull: ((error: ProglogError) => void) | undefined;
-  /** How often servers have refused the loop since the last record. */
+  /** How often servers have refused the consumer since the last record. */
   #refusals = 0;
 
   /**
    * @param timeoutMs Undefined: no limit.
-   * @param onFull Hears that a loop without a limit keeps being refused.
+   * @param onFull Called if a consumer without a timeout keeps being refused.
    */
   constructor(clock: Clock, timeoutMs: number | undefined, onFull?: (error: ProglogError) => void) {
     this.#onFull = timeoutMs === undefined ? onFull : undefined;
@@ -60,7 +60,7 @@ export class ConsumerTimeout {
     });
   }
 
-  /** For a loop that reads ahead: the time until `resume` is the program's, and doesn't count. */
+  /** Suspends the timeout of a consumer that reads ahead, while the program handles a batch. */
   pause(): void {
     this.#isPaused = true;
     this.#timer?.cancel();
@@ -82,7 +82,7 @@ export class ConsumerTimeout {
     if (this.#reason?.code !== "cannot-confirm") this.#reason = error;
   }
 
-  /** Stops measuring, because a record has arrived or the loop has ended. */
+  /** Stops measuring, because a record has arrived or the consumer has ended. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = undefined;

@@ -1,5 +1,5 @@
 /**
- * Writes the appends of an HTTP client as a request (docs/reference/http.md).
+ * Encodes the appends of an HTTP client as a request (docs/reference/http.md).
  *
  * Invariant: a request has newer fields only if it needs them, so that older servers accept it.
  */

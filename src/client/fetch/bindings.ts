@@ -1,6 +1,6 @@
 /**
- * How each operation (common/api/operations.ts) travels over HTTP: its method, its path, its fields
- * and its answer. docs/reference/http.md describes the routes.
+ * Maps each operation (common/api/operations.ts) to HTTP: its method, its path, its fields and its
+ * answer. docs/reference/http.md describes the routes.
  */
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { In, Out } from "../../common/api/operations.js";

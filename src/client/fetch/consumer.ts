@@ -12,8 +12,8 @@
  * A stream by key also has lines without a record. Such a line gives the offset at which to
  * continue: no further record before that offset has the key.
  *
- * A server leaves out removed records without a word. At the first gap, the reader asks for the
- * missing record. If that is removed, the log has holes, and the reader accepts gaps from then on.
+ * A server silently omits removed records. At the first gap, the reader asks for the missing
+ * record. If that is removed, the log has holes, and the reader accepts gaps from then on.
  *
  * Invariants: yields each record once and in order, whichever server it comes from.
  * Nothing from a new stream is yielded before the reader has checked that the log is still the same
@@ -70,7 +70,7 @@ const askMs = 1000;
 /** The reader gives up after this many streams with a gap, without a record in between. */
 const gapsMax = 10;
 
-/** Finds where a loop starts, and where the log ends. The end is Infinity if nobody was asked. */
+/** Finds where a consumer starts, and where the log ends. The end is Infinity if not fetched. */
 export async function findStartAndEnd(
   { transport, log }: Pick<HttpConsumerParts, "transport" | "log">,
   from: From,
@@ -140,7 +140,7 @@ export class HttpConsumer {
     }
   }
 
-  /** A loop must hear of a hole before the next record, because the loop may end in the hole. */
+  /** Consumers must learn of a hole before the next record, because they may end in the hole. */
   *#runs(
     records: readonly HttpConsumedRecord[],
     loop: CursorLoop | undefined,
@@ -263,7 +263,7 @@ export class HttpConsumer {
    */
   get #patienceMs(): number {
     const { follow } = this.#range;
-    // A loop with a time limit must have time left for other servers.
+    // A consumer with a timeout must have time left for other servers.
     const baseMs = follow ? quietMs : Math.min(quietMs, this.#openMs / 4);
     return baseMs * 2 ** Math.min(follow ? this.#left : this.#failures, 5);
   }

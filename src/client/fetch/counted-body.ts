@@ -1,5 +1,5 @@
 /**
- * Counts the bytes of a large answer as they arrive. Otherwise, a thin link would look like a
+ * Counts the bytes of a large answer as they arrive. Otherwise, a slow link would look like a
  * server that hangs.
  */
 

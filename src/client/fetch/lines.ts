@@ -1,6 +1,6 @@
 /**
- * Sorts the lines of a stream over HTTP by what they mean for a reader: new records, records that
- * it has passed, and progress without a record.
+ * Classifies the lines of an NDJSON stream for a reader: new records, records that it has passed,
+ * and progress without a record.
  *
  * Invariant: the new records are in order. They have no gap, unless the stream is by key or the log
  * has holes.
@@ -16,7 +16,7 @@ export interface Lines {
   readonly records: readonly HttpConsumedRecord[];
   /** Where the reader stands after them. */
   readonly next: number;
-  /** The mark of the last record, which may be a stub. */
+  /** The fingerprint of the last record, which may be a stub. */
   readonly mark: Fingerprint | undefined;
   /** The offsets of records that the reader had passed already. */
   readonly passed: readonly number[];
@@ -64,8 +64,9 @@ export function linesFrom(lines: readonly string[], from: number, jumps: GapCaus
 }
 
 /**
- * Makes the mark of a record from its JSON. The digest comes from this text, because the program
- * may change the record. It has only the message, because releases differ in the other fields.
+ * Makes the fingerprint of a record from its JSON. The digest comes from this text, because the
+ * program may change the record. It has only the message, because releases differ in the other
+ * fields.
  *
  * @throws SyntaxError, ProglogError
  */

@@ -1,5 +1,5 @@
 /**
- * How an HTTP client asks a server for a sign of life.
+ * Sends the liveness probes of an HTTP client, and parses their responses.
  *
  * core/liveness-probe.ts decides when to ask, and what the answers mean.
  */
@@ -7,7 +7,7 @@ import type { ProbeResponse } from "../core/liveness-probe.js";
 
 export { overdueMs } from "../core/liveness-probe.js";
 
-/** Every server answers this path at once, and without any right. @throws what `fetch` throws. */
+/** Every server answers this path at once, and without permissions. @throws what `fetch` throws. */
 export async function sendProbe(
   send: typeof fetch,
   server: string,

@@ -1,6 +1,6 @@
 /**
- * One log, as an HTTP client uses it. `HttpClient` itself is the default log, and makes the named
- * logs.
+ * Appends to one log and reads it over HTTP. `HttpClient` itself is the default log, and makes the
+ * named logs.
  *
  * All logs of a client share its servers. Each log has its own queues of appends, so a slow append
  * to one log doesn't delay the others.
@@ -67,7 +67,7 @@ export interface HttpLogParts extends Omit<HttpAppendsParts, "log"> {
 }
 
 /**
- * Maximum number of appends with a `w` or `ifUnchanged` under way at once. A browser has only six
+ * Maximum number of appends with a `w` or `ifUnchanged` in flight at once. A browser has only six
  * connections to a server.
  */
 const apartMax = 3;
@@ -180,7 +180,7 @@ export class HttpLog extends LogBase<
 
   /**
    * @param records If it throws, the call counts as a failed append for the cursor of `after`.
-   * @param taken The move, if the call has already taken its turn in the loop of `after`.
+   * @param taken The move, if the call has already taken its turn in the consumer of `after`.
    */
   async #append(
     records: () => readonly RecordInput[],

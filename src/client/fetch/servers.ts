@@ -165,8 +165,9 @@ export class HttpServers {
   }
 
   /**
-   * The other servers, in the order in which to try them. A node that its peers can't reach shows
-   * signs of life, so it isn't avoided. It comes last, or a refusal elsewhere would cost a timeout.
+   * The other servers, in the order in which to try them. A node that its peers can't reach still
+   * answers probes, so it isn't avoided. It comes last, or a refusal elsewhere would cost a
+   * timeout.
    */
   #successorsOf(server: string): readonly string[] {
     const rank = (other: string): number => Number(this.#unanswering.has(other));

@@ -74,7 +74,7 @@ export interface ClientKinds {
 /** A log with typed values. `client.log(name, { schema })` returns one. */
 export type TypedLog<Input, Output = Input> = TypedView<Input, Output, ClientKinds>;
 
-/** A loop over records. */
+/** A consumer's stream of records. */
 export type RecordLoop = AsyncGenerator<ConsumedRecord, void, undefined>;
 
 export interface ClientLogParts {
@@ -91,7 +91,7 @@ export interface ClientLogParts {
   /** The first part of the name in a claim. */
   readonly reader: string;
   readonly hold: ProcessKeepAlive;
-  /** Like `attend`, for each loop over records. */
+  /** Like `attend`, for each consumer. */
   readonly attendLoop?: ((loop: RecordLoop, options: ConsumeOptions) => RecordLoop) | undefined;
   /** The `bufferedBytesMax` of all logs together. */
   readonly buffer: SharedBuffer;
@@ -104,7 +104,7 @@ export interface ClientLogParts {
  * remembers only a limited number of producers.
  */
 const apartMax = 16;
-/** For `ifUnchanged`: the size of the pool, and how many appends each producer has under way. */
+/** For `ifUnchanged`: the size of the pool, and how many appends each producer has in flight. */
 const conditionalMax = { producers: 64, appends: 4 };
 /** `ready()` waits once the pools hold this many bytes, or half of the buffer. */
 const apartBytesMax = 4 * 1024 * 1024;
@@ -131,7 +131,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   readonly #reads: LogReads;
   #own: Producer | undefined;
   /** The producers for appends that aren't kept in order. */
-  #apart: ProducerPools;
+  #pools: ProducerPools;
 
   constructor(log: LogLookup, parts: ClientLogParts) {
     const reads = parts.reads.ofLog(log);
@@ -155,12 +155,12 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     this.#log = log;
     this.#parts = parts;
     this.#reads = reads;
-    this.#apart = this.#makeApart();
+    this.#pools = this.#makePools();
     log.onMissing(() => void this.#release());
     log.onUnused = () => this.#producers().forEach((producer) => producer.rest());
   }
 
-  #makeApart(): ProducerPools {
+  #makePools(): ProducerPools {
     const appendsInFlightMax = conditionalMax.appends;
     const { readiness } = this.#log;
     const shared = new Workload(Math.min(apartBytesMax, this.#parts.buffer.limit / 2));
@@ -177,12 +177,12 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   }
 
   /** The producers for an append that may delay others; undefined for any other append. */
-  #apartFor(options: AppendOptions): IdleProducers<Producer> | undefined {
+  #poolFor(options: AppendOptions): IdleProducers<Producer> | undefined {
     if (options === noOptions) return undefined;
-    if (isResend in Object(options)) return this.#apart.updates;
-    if (waitsForCopies(options)) return this.#apart.copies;
+    if (isResend in Object(options)) return this.#pools.updates;
+    if (waitsForCopies(options)) return this.#pools.copies;
     const { ifUnchanged, after } = Object(options) as AppendOptions;
-    return (ifUnchanged ?? heldJobOf(after)) === undefined ? undefined : this.#apart.conditional;
+    return (ifUnchanged ?? heldJobOf(after)) === undefined ? undefined : this.#pools.conditional;
   }
 
   /**
@@ -204,9 +204,9 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     options: Omit<ProduceOptions, "sequence"> = noOptions,
   ): Promise<Receipt> {
     return rejectOnThrow(() => {
-      const apart = this.#apartFor(options);
-      if (apart === undefined) return this.#producer().produce(value, options);
-      return apart.run(async (producer) => producer.produce(value, options));
+      const pool = this.#poolFor(options);
+      if (pool === undefined) return this.#producer().produce(value, options);
+      return pool.run(async (producer) => producer.produce(value, options));
     });
   }
 
@@ -228,9 +228,9 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     options: Omit<AppendOptions, "sequence"> = noOptions,
   ): Promise<BatchReceipt> {
     return rejectOnThrow(() => {
-      const apart = this.#apartFor(options);
-      if (apart === undefined) return this.#producer().produceBatch(records, options);
-      return apart.run((producer) => producer.produceBatch(records, options));
+      const pool = this.#poolFor(options);
+      if (pool === undefined) return this.#producer().produceBatch(records, options);
+      return pool.run((producer) => producer.produceBatch(records, options));
     });
   }
 
@@ -266,7 +266,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     return this.#make(options, { role: "ordered", readiness: new Readiness() });
   }
 
-  #make(options: ProducerOptions, lane: Omit<CallTrackerParts, "order">): Producer {
+  #make(options: ProducerOptions, tracking: Omit<CallTrackerParts, "order">): Producer {
     const { options: own, keys, buffer, producers } = this.#parts;
     if (this.#log.calls.isClosed) throw closedError("not_applied");
     const { clock, random, traceparent } = own;
@@ -277,7 +277,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       traceparent,
       ...this.#parts.routes,
       log: this.#log,
-      lane: new CallTracker({ order: this.#log.order, ...lane }),
+      lane: new CallTracker({ order: this.#log.order, ...tracking }),
       keys,
       buffer,
       onClose: () => producers.delete(key),
@@ -293,7 +293,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
 
   /** The producers that this object has made for itself. */
   #producers(): readonly Producer[] {
-    const { copies, conditional, updates } = this.#apart;
+    const { copies, conditional, updates } = this.#pools;
     const own = this.#own === undefined ? [] : [this.#own];
     return [...own, ...copies.all, ...conditional.all, ...updates.all];
   }
@@ -305,7 +305,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   async #release(): Promise<void> {
     const producers = this.#producers();
     this.#own = undefined;
-    this.#apart = this.#makeApart();
+    this.#pools = this.#makePools();
     for (const producer of producers) {
       await producer.flush();
       await producer.close();
@@ -340,6 +340,6 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       return this.produceBatch(records, options);
     }
     const terms = { ...options, after: CursorRecord.withMove(options.after, move) };
-    return this.#apart.updates.run(async (producer) => producer.produceBatch(records, terms));
+    return this.#pools.updates.run(async (producer) => producer.produceBatch(records, terms));
   }
 }

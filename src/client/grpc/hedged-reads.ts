@@ -1,6 +1,6 @@
 /**
- * Sends copies of an overdue read to a load balancer, which may give them to other nodes. The first
- * one that ends counts. core/liveness-probe.ts decides when a copy may help.
+ * Hedges an overdue read: sends copies to the load balancer, which may route them to other nodes.
+ * The first to finish wins. core/liveness-probe.ts decides when a copy may help.
  *
  * Invariants: a change never gets a copy. No copy outlives the first request.
  */
@@ -10,9 +10,9 @@ import type { LivenessProbe } from "../core/liveness-probe.js";
 import type { CallLimits, NodeCalls } from "./node-calls.js";
 
 /** Returns the same calls, with hedged reads if the address is that of a load balancer. */
-export function hedged(node: NodeCalls, lookout: LivenessProbe): NodeCalls {
+export function hedged(node: NodeCalls, probe: LivenessProbe): NodeCalls {
   const { address } = node;
-  if (!lookout.isBalanced(address)) return node;
+  if (!probe.isBalanced(address)) return node;
   const race = async <T>(limits: CallLimits, ask: (one: CallLimits) => Promise<T>): Promise<T> => {
     const ends: (() => void)[] = [];
     return new Promise<T>((resolve, reject) => {
@@ -22,7 +22,7 @@ export function hedged(node: NodeCalls, lookout: LivenessProbe): NodeCalls {
         ask({ ...limits, signal: own.signal, isCopy: ends.length > 1 }).then(resolve, reject);
       };
       send();
-      ends.push(lookout.hedge(address, send));
+      ends.push(probe.hedge(address, send));
     }).finally(() => {
       for (const end of ends) end();
     });

@@ -1,6 +1,6 @@
 /**
- * The calls to nodes, for the records of one named log. Readers use them like those for the default
- * log. A producer names the log in each of its batches.
+ * Wraps a client's channels so that reads go to one named log. Readers use them like those for the
+ * default log. A producer names the log in each of its batches.
  */
 import type { LogLookup } from "../core/log-lookup.js";
 import type { RecordCalls, WhichLog } from "./node-calls.js";

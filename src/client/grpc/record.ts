@@ -34,7 +34,7 @@ function valueBytes(value: RecordValue): Uint8Array {
 
 /** Converts a record for the codec, without copying its bytes. @throws ProglogError */
 export function contentOf(record: RecordInput): NewContent {
-  // Copy the headers, because the caller may change them while the record waits for room.
+  // Copy the headers, because the caller may change them while the record waits for buffer space.
   const headers = checkRecord(record);
   const { value, key } = record;
   const isJson = record instanceof ConsumedRecord ? record.isJson : isKeptAsJson(value);

@@ -1,5 +1,5 @@
 /**
- * The channels of a client whose token is a function.
+ * Wraps a client's channels to refresh its token, if the `token` option is a function.
  *
  * A refused call is made again with a new token. A stream whose token has expired ends like one of
  * a node that stops. So producers and readers go on by their usual rules, except after the denial

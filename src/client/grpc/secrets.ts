@@ -1,6 +1,6 @@
 /**
- * The options with which a program proves who it is, and recognizes the nodes. `Client` and the
- * command `proglog` have the same options for this.
+ * The token and TLS options, with which a program authenticates itself and verifies the nodes.
+ * `Client` and the command `proglog` have the same options for this.
  */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";

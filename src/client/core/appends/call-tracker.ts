@@ -1,6 +1,6 @@
 /**
  * Registers each call of a producer for per-log ordering (append-order.ts) and for back-pressure
- * through `ready()` (workload.ts). A lane only keeps counts; it doesn't queue or send calls. See
+ * through `ready()` (workload.ts). A tracker only keeps counts; it doesn't queue or send calls. See
  * "Ordering and back-pressure" in docs/internals/client.md.
  *
  * Invariant: each `enter` is followed by exactly one `leave`.
@@ -31,7 +31,7 @@ export interface CallTrackerParts {
   readonly shared?: Workload | undefined;
 }
 
-/** The fields of an `AppendCall` that a lane reads. */
+/** The fields of an `AppendCall` that a tracker reads. */
 interface TrackedCall {
   readonly isAlone: boolean;
   readonly fitsSeries: boolean;
@@ -39,7 +39,7 @@ interface TrackedCall {
   readonly move: PendingStep | undefined;
 }
 
-/** The fields of an `Offer` that the producer provides. The lane adds the rest. */
+/** The fields of an `Offer` that the producer provides. The tracker adds the rest. */
 export type OwnOffer = Omit<Offer, "producer" | "share" | "gates">;
 
 /**

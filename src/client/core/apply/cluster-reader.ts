@@ -1,6 +1,6 @@
 /**
- * Reads the logs, queues and schedules that a cluster has, for `apply` and `describe`.
- * Each request has its own time limit, because there can be thousands.
+ * Reads the logs, queues and schedules that a cluster has, for `apply` and `describe`. Each request
+ * has its own timeout, because there can be thousands.
  */
 import type { LogDescription } from "../../../common/api/log-description.js";
 import type { In, Out } from "../../../common/api/operations.js";
@@ -31,7 +31,7 @@ export class ClusterReader {
     return calls.run(this.#options, [], async (limits) => calls.ask(name, request, limits, own));
   }
 
-  /** The log as it was when it was first asked for. */
+  /** Returns the log's description, which is cached after the first request. */
   async log(log: string): Promise<LogDescription | undefined> {
     if (!this.#logs.has(log))
       this.#logs.set(log, await unless("unknown-log", this.ask("findLog", { log })));

@@ -1,6 +1,6 @@
 /**
- * Checks that logs and queues will fit together after all changes. The leader has the same rules,
- * but it would refuse only after the earlier changes were made.
+ * Checks that the settings of logs and queues will be compatible after all changes. The leader has
+ * the same rules, but it would refuse only after the earlier changes were made.
  */
 import { topicOf } from "../../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
@@ -39,20 +39,20 @@ export class EventLinks {
     );
   }
 
-  /** Why a link can't exist beside these. */
+  /** Returns why a link conflicts with the existing ones, if it does. */
   conflictWith({ log, events }: Link): string | undefined {
     if (events == null) return undefined;
     if (this.#sources.has(events) || this.#sourcesByTarget.has(log))
       return "A log that stores job events can't have queues with the events setting";
-    for (const rival of this.#sourcesByTarget.get(events) ?? []) {
-      if (rival !== log)
-        return `events names the log ${events}, which already stores the job events of ${rival}`;
+    for (const source of this.#sourcesByTarget.get(events) ?? []) {
+      if (source !== log)
+        return `events names the log ${events}, which already stores the job events of ${source}`;
     }
     return undefined;
   }
 }
 
-/** @returns A message for each queue that wouldn't fit. */
+/** @returns A message for each queue that would have a conflict. */
 export async function conflictsOf(
   stored: Pick<ClusterReader, "log" | "logs" | "queues">,
   changes: readonly SpecChange[],
@@ -71,12 +71,14 @@ export async function conflictsOf(
   const queues = queuesAfter(before, changes);
   const links = new EventLinks(queues);
   const setsEvents = changes.some(({ fields }) => fields["events"]?.to != null);
-  const bonds = new EventLinks(setsEvents ? bondsOf(await stored.logs(), before) : []);
+  const permanentLinks = new EventLinks(
+    setsEvents ? permanentLinksOf(await stored.logs(), before) : [],
+  );
   const eventsConflict = async (queue: Queue, events: string): Promise<string | undefined> => {
     const [start, target] = [`events names the log ${events}`, await settingsOf(events)];
     if (target === undefined) return `${start}, which doesn't exist and isn't in the description`;
     if (target.keys !== true) return `${start}, which needs keys: true`;
-    const lasting = bonds.conflictWith(queue);
+    const lasting = permanentLinks.conflictWith(queue);
     const reason = "Once a log has stored job events, this applies even after they are turned off";
     return links.conflictWith(queue) ?? (lasting && `${lasting}. ${reason}`);
   };
@@ -93,7 +95,7 @@ export async function conflictsOf(
   return conflicts.flat();
 }
 
-/** A place would be ambiguous, because names can have dots. */
+/** A map key for a subject. A spec path would be ambiguous, because names can contain dots. */
 function keyOf({ log, queue = "", schedule = "" }: Subject): string {
   return `${log}/${queue}/${schedule}`;
 }
@@ -110,7 +112,7 @@ function queuesAfter(before: readonly Queue[], changes: readonly SpecChange[]): 
 }
 
 /** The links that no setting can undo, because the first event has bound the two logs. */
-function bondsOf(logs: readonly LogDescription[], queues: readonly Queue[]): Link[] {
+function permanentLinksOf(logs: readonly LogDescription[], queues: readonly Queue[]): Link[] {
   const names = new Map(logs.map(({ id, name }) => [id, name]));
   const users = new Map(queues.map(({ log, events }) => [events, log]));
   return logs.flatMap(({ name: events, eventsOf, endOffset }) => {

@@ -18,7 +18,7 @@ export type Difference = Pick<SpecChange, "action" | "fields" | "danger">;
 
 const shownDangersMax = 10;
 
-/** What a log has if a node doesn't mention the setting. */
+/** The values to assume for settings that a node doesn't report. */
 export const logDefaults = {
   keys: false,
   compact: false,
@@ -64,7 +64,7 @@ export function queueDifference(
   const { from, ...settings } = wanted;
   // Over gRPC, a setting that an older server lacks is `undefined`.
   const before = old && { ...newerQueueDefaults, ...defined(old) };
-  // A queue that has only been looked at still takes `from`, so it's as dangerous as a new one.
+  // A provisional queue still accepts `from`, so it's as dangerous as a new one.
   if (old !== undefined && old.provisional !== true) return differenceOf(before, settings);
   const hasRecords = log !== undefined && log.endOffset > log.startOffset;
   const danger =
@@ -93,7 +93,7 @@ export function scheduleDifference(
   return differenceOf(old, { ...unset, ...next });
 }
 
-/** Its fields are the settings that differ from their defaults. */
+/** Describes a queue's deletion. `fields` has the settings that differ from their defaults. */
 export function queueDeletion(old: QueueStatus): Difference {
   const own = Object.entries(defined(old)).filter(
     ([name, value]) => name in prunedDefaults && value !== Reflect.get(prunedDefaults, name),
@@ -105,7 +105,7 @@ export function queueDeletion(old: QueueStatus): Difference {
   return { ...deletionOf(own), ...(counts.length > 0 && { danger }) };
 }
 
-/** Its fields are those of the rule. */
+/** Describes a schedule's deletion. `fields` has the fields of its rule. */
 export function scheduleDeletion(old: Schedule): Difference {
   return deletionOf(Object.entries(ruleIn(old)));
 }

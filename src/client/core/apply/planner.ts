@@ -139,7 +139,7 @@ export class Planner {
       if (old?.provisional !== true) return undefined;
       const queues = async (): Promise<unknown> =>
         put().catch((error: unknown) => {
-          // If no setting differs, the right to read is enough.
+          // If no setting differs, read permission is enough.
           if (!isDenied(error)) throw error;
         });
       return { subject, change: undefined, writes: { queues } };
@@ -152,7 +152,7 @@ export class Planner {
     return { subject, change: { ...subject, ...difference }, writes };
   }
 
-  /** Turns a queue's events off in advance, if the leader would otherwise refuse another's. */
+  /** Turns a queue's events off first, if they conflict with those planned for another queue. */
   #release(queue: InQueue, old: QueueStatus | undefined): Step["writes"] {
     if (old === undefined || this.#wantedLinks.conflictWith(old) === undefined) return {};
     const request = { ...queue, settings: { events: null } };
@@ -195,7 +195,7 @@ export class Planner {
     if (difference === undefined) return undefined;
     const { message, ...fields } = next;
     const request = { ...fields, log, logId: ofLog?.id, name, value: bytesOf(message) };
-    // Only the leader can judge a rule and a size. It does so before it looks for the log.
+    // Only the leader can validate the rule and size. It does so before it looks up the log.
     const key = `${log} ${checkedPartsOf(next)}`;
     const check =
       this.#checks.get(key) ?? stored.ask("putSchedule", { ...request, logId: noLogId });
@@ -211,7 +211,10 @@ export class Planner {
     return { subject, change: { ...subject, ...difference }, writes: { schedules } };
   }
 
-  /** Two descriptions can delete each other's names. Whichever deletes last notices it here. */
+  /**
+   * Checks that the described queues or schedules still exist after pruning. Two concurrent runs
+   * can delete each other's, and the run that deletes last notices it here.
+   */
   #check(
     { log, old, wanted, ...found }: ScannedLog,
     kind: "queues" | "schedules",

@@ -1,5 +1,6 @@
 /**
- * Checks a description as far as that needs no cluster, and copies it. Each error names its place.
+ * Validates and copies the description passed to `client.apply()`, without contacting the cluster.
+ * Each error names the path of the invalid field.
  *
  * Invariant: names are only kept in maps, because a log may be called `__proto__`.
  */
@@ -49,18 +50,18 @@ const scheduleNames = [
 export function readSpec(spec: unknown, prune = false): ReadonlyMap<string, WantedLog> {
   const { logs } = fieldsOf(spec, "", ["logs"]);
   if (logs === undefined) throw invalid("The description needs the field logs.");
-  return byName(logs, "logs", (given, place) => {
-    const log = readLog(given, place);
-    if (prune) refuseUndefined(given ?? {}, place);
+  return byName(logs, "logs", (given, path) => {
+    const log = readLog(given, path);
+    if (prune) refuseUndefined(given ?? {}, path);
     return log;
   });
 }
 
 /** Otherwise, a misspelt property in `{ schedules: settings.shedules }` would delete them all. */
-function refuseUndefined(log: object, place: string): void {
+function refuseUndefined(log: object, path: string): void {
   const refuse = (field: string): never => {
     const remedy = "If this is intended, omit the field.";
-    throw invalid(`${place}.${field} is undefined, so prune would delete it. ${remedy}`);
+    throw invalid(`${path}.${field} is undefined, so prune would delete it. ${remedy}`);
   };
   for (const kind of ["queues", "schedules"].filter((name) => name in log)) {
     const items: unknown = Reflect.get(log, kind);
@@ -70,57 +71,57 @@ function refuseUndefined(log: object, place: string): void {
   }
 }
 
-/** Puts a place before the message of one of our errors. */
-export function withSpecPath(place: string, cause: unknown): unknown {
+/** Prefixes a `ProglogError`'s message with a path in the description. */
+export function withSpecPath(path: string, cause: unknown): unknown {
   if (!(cause instanceof ProglogError)) return cause;
   const { code, message, outcome, retryable, fields } = cause;
-  const detail = `${place}: ${message.replace(/^Option /, "")}`;
+  const detail = `${path}: ${message.replace(/^Option /, "")}`;
   return new ProglogError(code, detail, { outcome, retryable, fields, cause });
 }
 
-/** Runs a check whose errors don't know their place. */
-export function checkAt<T>(place: string, check: () => T): T {
+/** Runs a check, and adds the path to its error. */
+export function checkAt<T>(path: string, check: () => T): T {
   try {
     return check();
   } catch (error) {
-    throw withSpecPath(place, error);
+    throw withSpecPath(path, error);
   }
 }
 
-function readLog(given: unknown, place: string): WantedLog {
+function readLog(given: unknown, path: string): WantedLog {
   const known = [...settingNames, "queues", "schedules"];
-  const { queues, schedules, ...settings } = fieldsOf(given, place, known);
+  const { queues, schedules, ...settings } = fieldsOf(given, path, known);
   const wrong = wrongSetting(settings);
   if (wrong !== undefined) {
-    const right = wrong.isSwitch ? "true or false" : "a non-negative integer";
-    throw invalid(`${place}.${wrong.name} must be ${right}.`);
+    const expected = wrong.isSwitch ? "true or false" : "a non-negative integer";
+    throw invalid(`${path}.${wrong.name} must be ${expected}.`);
   }
   return {
     settings,
-    queues: queues === undefined ? undefined : byName(queues, `${place}.queues`, readQueue),
+    queues: queues === undefined ? undefined : byName(queues, `${path}.queues`, readQueue),
     schedules:
-      schedules === undefined ? undefined : byName(schedules, `${place}.schedules`, readSchedule),
+      schedules === undefined ? undefined : byName(schedules, `${path}.schedules`, readSchedule),
   };
 }
 
-function readQueue(given: unknown, place: string): WantedQueue {
-  const fields = fieldsOf(given, place, [...queueSettingNames, "from"]);
+function readQueue(given: unknown, path: string): WantedQueue {
+  const fields = fieldsOf(given, path, [...queueSettingNames, "from"]);
   const { events } = fields;
   if (events != null) {
     const name = events instanceof LogBase ? partsOf(events).log.name : events;
-    if (!isLogName(name)) throw invalid(`${place}.events must be a log, its name, or null.`);
+    if (!isLogName(name)) throw invalid(`${path}.events must be a log, its name, or null.`);
     fields["events"] = name;
   }
-  checkAt(place, () => checkSettings(fields, ["from"]));
+  checkAt(path, () => checkSettings(fields, ["from"]));
   return fields;
 }
 
-function readSchedule(given: unknown, place: string): WantedSchedule {
-  const { value, encoding, json, ...rest } = fieldsOf(given, place, [
+function readSchedule(given: unknown, path: string): WantedSchedule {
+  const { value, encoding, json, ...rest } = fieldsOf(given, path, [
     ...scheduleNames,
     ...ruleNames,
   ]);
-  return checkAt(place, () => {
+  return checkAt(path, () => {
     headersOfRules(rest);
     if (Array.isArray(rest["headers"]))
       throw invalid("headers must be an object with string values.");
@@ -135,21 +136,21 @@ function isLogName(name: unknown): boolean {
 
 function byName<T>(
   given: unknown,
-  place: string,
-  read: (one: unknown, place: string) => T,
+  path: string,
+  read: (one: unknown, path: string) => T,
 ): Map<string, T> {
-  const entries = entriesOf(given, place).map(([name, one]) => {
-    if (place === "logs" ? isLogName(name) : namePattern.test(name))
-      return [name, read(one, `${place}.${name}`)] as const;
+  const entries = entriesOf(given, path).map(([name, one]) => {
+    if (path === "logs" ? isLogName(name) : namePattern.test(name))
+      return [name, read(one, `${path}.${name}`)] as const;
     const rule = "A name has 1 to 249 letters, digits, dots, hyphens and _.";
-    throw invalid(`${place} can't have the name ${formatValue(name)}. ${rule}`);
+    throw invalid(`${path} can't have the name ${formatValue(name)}. ${rule}`);
   });
   return new Map(entries);
 }
 
-function fieldsOf(given: unknown, place: string, known: readonly string[]): Fields {
-  const entries = entriesOf(given, place || "The description").map(([name, value]) => {
-    const own = place === "" ? name : `${place}.${name}`;
+function fieldsOf(given: unknown, path: string, known: readonly string[]): Fields {
+  const entries = entriesOf(given, path || "The description").map(([name, value]) => {
+    const own = path === "" ? name : `${path}.${name}`;
     if (!known.includes(name))
       throw invalid(`There is no field ${own}; the fields are ${known.join(", ")}.`);
     const unit = unitOf(name);
@@ -164,8 +165,8 @@ function fieldsOf(given: unknown, place: string, known: readonly string[]): Fiel
 }
 
 /** YAML gives null for a name with nothing under it. A list or a `Map` would pass as empty. */
-function entriesOf(given: unknown, place: string): [string, unknown][] {
+function entriesOf(given: unknown, path: string): [string, unknown][] {
   if (Object.prototype.toString.call(given ?? {}) !== "[object Object]")
-    throw invalid(`${place} must be an object with names and values.`);
+    throw invalid(`${path} must be an object with names and values.`);
   return Object.entries(given ?? {}).filter(([, value]) => value !== undefined);
 }

@@ -15,7 +15,7 @@ import { withSpecPath } from "./read-spec.js";
 import type { WantedLog } from "./read-spec.js";
 import { specPathOf } from "./spec.js";
 
-/** A described log, and what the cluster has of it. */
+/** A described log, and its current state in the cluster. */
 export interface ScannedLog {
   readonly log: string;
   readonly wanted: WantedLog;
@@ -34,7 +34,7 @@ interface ScanParts {
 
 type Kind = "queues" | "schedules";
 
-/** The leader goes through all queues for each list. Beyond this many logs, one list serves all. */
+/** Each listing scans all queues on the leader. Above this many logs, list all queues once. */
 const queueListsMax = 32;
 const shownNamesMax = 5;
 
@@ -54,7 +54,7 @@ export async function scanLogs(
     logs.length <= queueListsMax
       ? stored.queues(log)
       : ((await (all ??= stored.queues().then(byLog))).get(log.name) ?? []);
-  const surveyed = await mapConcurrent(logs, async ({ log, wanted, old }) => {
+  const scanned = await mapConcurrent(logs, async ({ log, wanted, old }) => {
     const list = async <Item extends { readonly name: string }>(
       kind: Kind,
       read: (log: LogDescription) => Promise<Item[]>,
@@ -74,11 +74,11 @@ export async function scanLogs(
     const schedules = await list("schedules", async (one) => stored.schedules(one));
     return { log, wanted, old, queues, schedules };
   });
-  for (const found of surveyed) {
+  for (const found of scanned) {
     if (prune) for (const message of workerWarnings(found)) warn(message);
     else for (const message of unlistedWarning(found)) warn(message, `unlisted ${found.log}`);
   }
-  return surveyed;
+  return scanned;
 }
 
 /** The queues or schedules that the description of their log lacks. */

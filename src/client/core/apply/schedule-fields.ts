@@ -84,7 +84,7 @@ export function withDefaults(
   return { ...old, key: name, headers: {}, ...(cron !== undefined && { timeZone: undefined }) };
 }
 
-/** If two schedules agree in this, the leader accepts both or neither: their rules and sizes. */
+/** Returns a cache key for the leader's validation, which depends on the rule and the sizes. */
 export function checkedPartsOf(schedule: WholeSchedule): string {
   const { message, json, key, headers } = schedule;
   const mayBeBadJson = json && valueFields(schedule).encoding !== undefined;

@@ -8,7 +8,7 @@ import type { CallOptions } from "../calls.js";
 import type { QueueOptions } from "../queues/queue-checks.js";
 import type { ScheduleOptions, ScheduleValue } from "../schedules.js";
 
-/** Times and sizes may also be texts, such as `7d` and `10GiB`. */
+/** Times and sizes may also be strings, such as `7d` and `10GiB`. */
 type WithUnits<Settings> = {
   readonly [Name in keyof Settings]: Name extends `${string}${"Ms" | "MsMax" | "Bytes"}`
     ? Settings[Name] | string
@@ -69,7 +69,7 @@ export interface SpecChange {
 
 export type Subject = Pick<SpecChange, "log" | "queue" | "schedule">;
 
-/** Where something stands in a description, such as `logs.mails.queues.senders`. */
+/** Returns a subject's path in a description, such as `logs.mails.queues.senders`. */
 export function specPathOf({ log, queue, schedule }: Subject): string {
   if (queue !== undefined) return `logs.${log}.queues.${queue}`;
   return schedule === undefined ? `logs.${log}` : `logs.${log}.schedules.${schedule}`;

@@ -1,7 +1,8 @@
 /**
- * Makes the writes of a plan, one phase after the other. The writes of a phase overlap.
+ * Executes the writes that `client.apply()` has planned, phase by phase. The writes of one phase
+ * run concurrently.
  *
- * Invariant: after a failure, no further write starts, and those under way are waited for.
+ * Invariant: after a failure, no further write starts, and those in flight are waited for.
  */
 import { ProglogError } from "../../../common/errors.js";
 import { mapConcurrent } from "../../../common/map-concurrent.js";
@@ -12,8 +13,8 @@ import type { SpecChange, Subject } from "./spec.js";
 /**
  * The order of the writes.
  *
- * - Whatever appends records comes after the queues of its log, or a second run would take these
- *   for dangerous.
+ * - Whatever appends records comes after the queues of its log, or a second run would consider
+ *   these dangerous.
  * - A renamed queue or schedule is deleted only once its successor exists.
  * - A log loses `keys`, or gets `compact`, only once no queue is in the way.
  */
@@ -31,7 +32,7 @@ const phases = [
 /** The leader commits changes of `events` one by one, so more would only use up their timeouts. */
 const eventCallsMax = 4;
 
-/** What one log, queue or schedule needs. */
+/** The planned writes for one log, queue or schedule. */
 export interface Step {
   readonly subject: Subject;
   /** Undefined if no setting differs. */
@@ -39,12 +40,12 @@ export interface Step {
   readonly writes: Partial<Record<(typeof phases)[number], () => Promise<unknown>>>;
 }
 
-/** How the command line follows a run, and stops it. */
+/** Lets the CLI monitor and stop a run. */
 export interface Supervisor {
-  /** Starts no further write. Unlike the option `signal`, it lets those under way finish. */
+  /** Starts no further write. Unlike the option `signal`, it lets those in flight finish. */
   readonly stopping: AbortSignal;
   readonly warn: (message: string) => void;
-  /** Is called if the writes end early. An unsure change may have been made, or a part of it. */
+  /** Called if the run ends early. An `unsure` change may have been made, fully or in part. */
   readonly onCutShort: (changes: Record<"made" | "unsure" | "all", SpecChange[]>) => Promise<void>;
 }
 

@@ -115,7 +115,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   readonly #calls: Calls;
   readonly wire: AtomicWire<Records>;
   /** Admits one call per producer id. Its queue needs no limit, because `callsMax` bounds it. */
-  readonly #turns = new Semaphore({ placesMax: producersMax, waitingMax: Infinity });
+  readonly #permits = new Semaphore({ placesMax: producersMax, waitingMax: Infinity });
   readonly #idle: Producer[] = [];
   readonly #workload = new Workload();
   /** The client's own `ready()` covers all atomic appends. */
@@ -196,7 +196,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const named = namedIn(written, idempotencyKey, this.#calls.unknownOutcomes);
     const delivery = new Delivery({ named, parts });
     const sending: Sending<Records> = { parts, bytes: bytesOfAtomic({ parts }), delivery };
-    this.#checkRoom(sending);
+    this.#checkCapacity(sending);
     const deadlineMs = clock.now() + timeoutMs;
     const traceparent = this.wire.traceparent();
     const call: Offer["call"] & { isSettled: boolean } = {
@@ -297,7 +297,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   }
 
   /** @throws ProglogError `record-too-large`, `overloaded` */
-  #checkRoom({ bytes }: Sending<Records>): void {
+  #checkCapacity({ bytes }: Sending<Records>): void {
     if (bytes > requestBytesMax) {
       const detail = "The append is over 16 MiB, so no node accepts it.";
       throw new ProglogError("record-too-large", detail, { fields: { bytesMax: requestBytesMax } });
@@ -342,7 +342,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     request: AtomicRequest<Records>,
     limits: Deadline,
   ): Promise<AtomicReceipt> {
-    return this.#turns.run(limits.signal, async () => {
+    return this.#permits.run(limits.signal, async () => {
       while (this.#idle.at(-1)?.isRetired === true) this.#idle.pop();
       // The cluster tracks ids that start with ~ separately from those that programs choose.
       const own = this.#idle.pop() ?? { id: `~${this.#calls.parts.random.uuid()}`, sequence: 0 };

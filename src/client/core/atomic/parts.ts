@@ -103,8 +103,8 @@ function checkPart<Records>(
   calls: Calls,
   encode: Encode<Records>,
 ): CheckedPart<Records> {
-  const terms = Object(given) as AtomicPart;
-  const { log, records, expectedOffset, unique } = terms;
+  const options = Object(given) as AtomicPart;
+  const { log, records, expectedOffset, unique } = options;
   const lookup = log instanceof LogBase ? partsOf(log).log : undefined;
   const check = <Value>(field: string | undefined, read: () => Value): Value => {
     try {
@@ -117,24 +117,24 @@ function checkPart<Records>(
     const detail = "A part needs a log from log(name) of the same client.";
     throw inPart(invalid(detail), { part, field: "log" });
   }
-  const unknown = Object.keys(terms).find((name) => !partNames.includes(name));
-  check(unknown, () => refuseUnknownOptions(terms, partNames));
-  warnOfUndefined(calls, "append", terms, lookup.context);
+  const unknown = Object.keys(options).find((name) => !partNames.includes(name));
+  check(unknown, () => refuseUnknownOptions(options, partNames));
+  warnOfUndefined(calls, "append", options, lookup.context);
   check("expectedOffset", () => checkInteger("expectedOffset", expectedOffset));
-  check(undefined, () => headersOfRules(terms));
-  const delayName = terms.runAt === undefined ? "delayMs" : "runAt";
-  check(delayName, () => withDelay([], terms, calls.parts.clock));
-  const conditions = check("ifUnchanged", () => conditionsOf(terms.ifUnchanged));
+  check(undefined, () => headersOfRules(options));
+  const delayName = options.runAt === undefined ? "delayMs" : "runAt";
+  check(delayName, () => withDelay([], options, calls.parts.clock));
+  const conditions = check("ifUnchanged", () => conditionsOf(options.ifUnchanged));
   const inputs = check("records", () => inputsOf(log, records));
   for (const { value } of inputs) warnOfLoss(lookup, value);
   return {
     lookup,
     log: lookup.name,
     expectedOffset,
-    hasJobOptions: hasRules(terms) || unique !== undefined,
+    hasJobOptions: hasRules(options) || unique !== undefined,
     ifUnchanged: check("unique", () => withUnique(conditions ?? (unique && idsOf(inputs)), unique)),
     count: records.length,
-    ...check("records", () => encode(inputs, terms)),
+    ...check("records", () => encode(inputs, options)),
   };
 }
 

@@ -2,29 +2,35 @@
  * Lets a reader notice that its log was replaced by an older copy, as after a restore (ADR-0040).
  *
  * New records then get offsets that the reader has already passed, so offsets don't show the
- * change. The reader remembers one record, its mark, and reads it again after each reconnect. If
- * the log still has that record, it has the earlier ones too.
+ * change. The reader remembers the fingerprint of one record, and reads that record again after
+ * each reconnect. If the log still has that record, it has the earlier ones too.
  *
- * A reader by key passes offsets without getting their records. So it continues right after its
- * mark, not where it stands. A match among the offsets that it has passed shows the change.
+ * A reader by key passes offsets without getting their records. So it continues right after the
+ * remembered record, not at its current position. A match among the offsets that it has passed
+ * shows the change.
  *
- * Compaction or an erasure can remove a mark. Its stub only shows that the log reaches that far.
+ * Compaction or an erasure can remove the remembered record. Its stub only shows that the log
+ * reaches that far.
  */
 import { ProglogError } from "../../../common/errors.js";
 import { hasCode } from "../errors.js";
 
-/** What tells a record from another one at the same offset. */
+/** Distinguishes a record from a different one at the same offset. */
 export interface Fingerprint {
   readonly offset: number;
   readonly timestampMs: number;
-  /** Stands for the value. Timestamps aren't enough: they stand still after a clock was ahead. */
+  /** A digest of the value. Timestamps aren't enough: they stall after a clock was ahead. */
   readonly digest?: () => string | number;
   readonly isRemoved?: true | undefined;
   /** True if the reader's token is for other keys, so that it knows only the offset and time. */
   readonly isHidden?: true;
 }
 
-/** The mark in a server's refusal to show another key's record. @throws any other error. */
+/**
+ * Extracts the fingerprint from a refusal to show another key's record.
+ *
+ * @throws any other error.
+ */
 export function hiddenFingerprintIn(error: unknown): Fingerprint {
   const { offset, timestampMs } = hasCode(error, "permission-denied") ? error.fields : {};
   if (typeof offset !== "number" || typeof timestampMs !== "number") throw error;
@@ -39,21 +45,21 @@ export type ReadFingerprint = (offset: number) => Promise<Fingerprint>;
  * milliseconds. A record that was read more recently needn't be checked before a write.
  */
 export const restoreMsMin = 1000;
-/** A reader by key takes a new mark once it has passed this many offsets without a match. */
+/** A reader by key takes a new fingerprint once it has passed this many offsets without a match. */
 const passedMax = 10_000;
 
 export class Bookmark {
-  #mark: Fingerprint | undefined;
-  /** A stub after the mark. It proves less, so it doesn't replace the mark. */
+  #fingerprint: Fingerprint | undefined;
+  /** A later stub. It proves less than a record, so it doesn't replace `#fingerprint`. */
   #stub: Fingerprint | undefined;
-  /** The offset after the mark, or where the reader began. */
+  /** The offset after the remembered record, or where the reader began. */
   #resumeAt: number | undefined;
   /** The log has no records before this offset. */
   #startOffset = 0;
   #isFetching = false;
 
   get hasMark(): boolean {
-    return (this.#stub ?? this.#mark) !== undefined;
+    return (this.#stub ?? this.#fingerprint) !== undefined;
   }
 
   /** Notes where a reader begins, unless an earlier reader has used this bookmark. */
@@ -62,11 +68,11 @@ export class Bookmark {
   }
 
   /** Notes a record of the log that the reader has reached. */
-  note(mark: Fingerprint): void {
-    if (mark.offset < ((this.#stub ?? this.#mark)?.offset ?? 0)) return;
-    if (mark.isRemoved === true) this.#stub = mark;
-    else [this.#mark, this.#stub] = [mark, undefined];
-    this.#resumeAt = Math.max(this.#resumeAt ?? 0, mark.offset + 1);
+  note(fingerprint: Fingerprint): void {
+    if (fingerprint.offset < ((this.#stub ?? this.#fingerprint)?.offset ?? 0)) return;
+    if (fingerprint.isRemoved === true) this.#stub = fingerprint;
+    else [this.#fingerprint, this.#stub] = [fingerprint, undefined];
+    this.#resumeAt = Math.max(this.#resumeAt ?? 0, fingerprint.offset + 1);
   }
 
   /** Notes that retention has deleted the records before this offset. */
@@ -74,31 +80,35 @@ export class Bookmark {
     this.#startOffset = Math.max(this.#startOffset, startOffset);
   }
 
-  /** Where the next stream of a reader by key starts, if the reader stands at `next`. */
+  /** Where the next stream of a reader by key starts, if the reader is at `next`. */
   resumeAt(next: number): number {
     return Math.min(Math.max(this.#resumeAt ?? next, this.#startOffset), next);
   }
 
-  /** True if a reader that stands at `next` would have to search too far after a reconnect. */
+  /** True if a reader at `next` would have to search too far after a reconnect. */
   isFarFrom(next: number): boolean {
     return next - this.resumeAt(next) > passedMax;
   }
 
-  /** Takes the record before `next` as the mark, in the background. */
+  /** Fetches the fingerprint of the record before `next`, in the background. */
   fetch(next: number, read: ReadFingerprint): void {
     if (next <= this.#startOffset || this.#isFetching) return;
     this.#isFetching = true;
     void read(next - 1)
-      .then((mark) => this.note(mark))
+      .then((fingerprint) => this.note(fingerprint))
       // The record may be trimmed or not there yet. The reader's stream reports any other trouble.
       .catch(() => undefined)
       .finally(() => (this.#isFetching = false));
   }
 
-  /** Checks that the log still has the mark. @throws the errors of `checkFingerprint`. */
+  /**
+   * Checks that the log still has the remembered record.
+   *
+   * @throws the errors of `checkFingerprint`.
+   */
   async check(read: ReadFingerprint): Promise<void> {
-    for (const mark of [this.#mark, this.#stub])
-      if (mark !== undefined) await checkFingerprint(mark, read);
+    for (const fingerprint of [this.#fingerprint, this.#stub])
+      if (fingerprint !== undefined) await checkFingerprint(fingerprint, read);
   }
 }
 
@@ -109,19 +119,23 @@ export class Bookmark {
  * @throws ProglogError for which `isReplaced` is true, if the log doesn't have it; what `read`
  *   throws, if that is unknown.
  */
-export async function checkFingerprint(mark: Fingerprint, read: ReadFingerprint): Promise<void> {
+export async function checkFingerprint(
+  fingerprint: Fingerprint,
+  read: ReadFingerprint,
+): Promise<void> {
   let found: Fingerprint;
   try {
-    found = await read(mark.offset);
+    found = await read(fingerprint.offset);
   } catch (error) {
     if (hasCode(error, "offset-trimmed") || hasCode(error, "data-damaged")) return;
-    throw hasCode(error, "offset-out-of-range") ? replacedError(mark.offset, error) : error;
+    throw hasCode(error, "offset-out-of-range") ? replacedError(fingerprint.offset, error) : error;
   }
-  if (found.isRemoved === true || mark.isRemoved === true) return;
+  if (found.isRemoved === true || fingerprint.isRemoved === true) return;
   // A new token may show a value that the last one hid, or the other way round.
-  const isSameValue = found.isHidden ?? mark.isHidden ?? found.digest?.() === mark.digest?.();
-  const isSame = found.timestampMs === mark.timestampMs && isSameValue;
-  if (!isSame) throw replacedError(mark.offset);
+  const isSameValue =
+    found.isHidden ?? fingerprint.isHidden ?? found.digest?.() === fingerprint.digest?.();
+  const isSame = found.timestampMs === fingerprint.timestampMs && isSameValue;
+  if (!isSame) throw replacedError(fingerprint.offset);
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Lets the caller leave a loop while the loop waits for the next record.
+ * Wraps an async generator so that `return()` ends it even while it waits for the next record.
  *
  * `return()` of a generator waits until the previous `next()` has settled, which may never happen
  * at the end of a log. Without this wrapper, a stream that is made from such a loop

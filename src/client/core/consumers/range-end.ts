@@ -1,8 +1,8 @@
 /**
- * Ends a loop at its option `to`.
+ * Stops a consumer at the offset or time in its `to` option.
  *
  * Invariant: once the record before an offset has been yielded, the next one isn't even decoded. So
- * a typed loop can stop in front of an invalid value.
+ * a typed consumer can stop in front of an invalid value.
  */
 import { mayLackKeys } from "../../../common/api/record-count.js";
 import { hasCode } from "../errors.js";
@@ -10,14 +10,14 @@ import type { Keyed } from "../keys/table.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { From } from "../options/read-options.js";
 
-/** How long a loop that has all its records waits to hear whether the log is compacted. */
+/** The timeout for asking whether the log is compacted, once a consumer has all its records. */
 const askMs = 2000;
 
 export class RangeEnd {
   isReached = false;
   readonly #offset: number;
   readonly #timestampMs: number;
-  /** The offset of the first record that was too late. */
+  /** The offset of the first record at or beyond the end. */
   #cutAt = Infinity;
   #count = 0;
 
@@ -26,7 +26,7 @@ export class RangeEnd {
     this.#timestampMs = typeof to === "number" ? Infinity : to.getTime();
   }
 
-  /** Notes that the loop has no further record below an offset. @returns At most the end. */
+  /** Notes that the consumer has no further record below an offset. @returns At most the end. */
   pass(offset: number): number {
     this.isReached ||= offset >= this.#offset;
     return Math.min(offset, this.#offset);
@@ -46,7 +46,9 @@ export class RangeEnd {
     }
   }
 
-  /** Call this at the end. It warns if compaction may have hidden keys from the loop (ADR-0069). */
+  /**
+   * Call this at the end. It warns if compaction may have hidden keys from the consumer (ADR-0069).
+   */
   async warnIfCompacted(
     log: LogLookup,
     { from, signal }: { readonly from: From; readonly signal: AbortSignal },

@@ -1,35 +1,35 @@
 /**
- * Gathers the records of a loop into the lists of `batches()`. It reads one list ahead.
+ * Groups a consumer's records into the arrays that `batches()` yields. It reads one batch ahead.
  *
- * Invariant: the program hears of a place in the log, by progress, a callback or an error, only
- * after it has handled all earlier records. Otherwise, it could move a cursor past them.
+ * Invariant: the program learns of a position in the log, through progress, a callback or an error,
+ * only after it has handled all earlier records. Otherwise, it could move a cursor past them.
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 
-/** A list ends with the record that brings it to this size. */
-const listBytesMax = 4 * 1024 * 1024;
+/** A batch ends with the record that brings it to this size. */
+const batchBytesMax = 4 * 1024 * 1024;
 
 interface BatcherOptions {
   readonly clock: Clock;
   readonly max: number;
   readonly waitMs: number;
-  /** Ends the loop, even if records have arrived. */
+  /** Ends the consumer, even if records have arrived. */
   readonly signal: AbortSignal;
   readonly onProgress: (offset: number) => void;
 }
 
 export class RecordBatcher<Item extends object> {
   readonly #terms: BatcherOptions;
-  #list: Item[] = [];
+  #batch: Item[] = [];
   #bytes = 0;
-  /** True once the list waits for no further record. */
+  /** True once the batch is ready to be yielded. */
   #isDue = false;
   #timer: Timer | undefined;
-  /** How far the reader has got beyond the list. */
+  /** How far the reader has got beyond the batch. */
   #progress: number | undefined;
   #end: { readonly error?: unknown } | undefined;
   #wakeProgram: (() => void) | undefined;
-  /** The reader waits until the program has taken the list, or has handled it. */
+  /** The reader waits until the program has taken the batch, or has handled it. */
   #reader: { readonly until: "taken" | "handled"; readonly wake: () => void } | undefined;
 
   constructor(terms: BatcherOptions) {
@@ -43,15 +43,15 @@ export class RecordBatcher<Item extends object> {
       for await (const record of records) {
         this.#progress = undefined;
         this.#bytes += sizeOf(record);
-        const count = this.#list.push(record);
-        if (count === this.#terms.max || this.#bytes >= listBytesMax) await this.until("taken");
+        const count = this.#batch.push(record);
+        if (count === this.#terms.max || this.#bytes >= batchBytesMax) await this.until("taken");
         else if (count === 1) this.#endLater();
       }
       this.#end = {};
     } catch (error) {
       this.#end = { error };
     }
-    this.#endList();
+    this.#endBatch();
   }
 
   /** Notes that there is no further record before an offset. */
@@ -60,10 +60,10 @@ export class RecordBatcher<Item extends object> {
     this.#wakeProgram?.();
   }
 
-  /** Ends the list, and waits for the program. @throws the signal's reason. */
+  /** Ends the batch, and waits for the program. @throws the signal's reason. */
   async until(until: "taken" | "handled"): Promise<void> {
     const { signal } = this.#terms;
-    this.#endList();
+    this.#endBatch();
     if (!signal.aborted) await new Promise<void>((wake) => (this.#reader = { until, wake }));
     this.#reader = undefined;
     signal.throwIfAborted();
@@ -71,27 +71,27 @@ export class RecordBatcher<Item extends object> {
 
   #endLater(): void {
     const { clock, waitMs } = this.#terms;
-    const list = this.#list;
+    const list = this.#batch;
     const end = (): void => {
-      if (this.#list === list) this.#endList();
+      if (this.#batch === list) this.#endBatch();
     };
     if (waitMs === 0) clock.defer(end);
     else this.#timer = clock.setTimer(waitMs, end);
   }
 
-  #endList(): void {
+  #endBatch(): void {
     this.#timer?.cancel();
-    this.#isDue = this.#list.length > 0;
+    this.#isDue = this.#batch.length > 0;
     this.#wakeProgram?.();
   }
 
-  /** Returns the next list, or undefined at the end. @throws the loop's error. */
+  /** Returns the next batch, or undefined at the end. @throws the consumer's error. */
   async take(): Promise<Item[] | undefined> {
     for (;;) {
       this.#terms.signal.throwIfAborted();
-      const list = this.#list;
+      const list = this.#batch;
       if (this.#isDue) {
-        this.#list = [];
+        this.#batch = [];
         this.#bytes = 0;
         this.#isDue = false;
         if (this.#reader?.until === "taken") this.#reader.wake();
@@ -109,7 +109,7 @@ export class RecordBatcher<Item extends object> {
   }
 }
 
-/** Roughly the bytes of a record of either client. */
+/** Estimates the size in bytes of a record from either client. */
 function sizeOf(record: object): number {
   const { value, message, key, headers } = record as Readonly<Record<string, unknown>>;
   // JSON can be nested too deeply for recursion.

@@ -1,6 +1,6 @@
 /**
- * What the readers of both clients decide when they continue on a new stream: where it starts, when
- * to check that the log is still the same (bookmark.ts), and whether a trim matters.
+ * Resumes a reader on a new stream, for both clients. It decides where the stream starts, when to
+ * check that the log is still the same (bookmark.ts), and whether a trim matters.
  *
  * A reader that follows a key starts before its position, and searches those offsets again.
  */
@@ -31,9 +31,9 @@ export class Resumption {
   }
 
   /**
-   * Notes a new stream of a reader that stands at `next`.
+   * Notes that a reader at offset `next` opens a new stream.
    *
-   * @param read Takes a first mark, because a reader may wait long for its first record.
+   * @param read Fetches a first fingerprint, because a reader may wait long for its first record.
    * @returns The offset at which the stream starts.
    */
   open(next: number, read: ReadFingerprint | undefined): number {

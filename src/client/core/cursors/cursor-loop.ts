@@ -84,7 +84,7 @@ export class CursorLoop {
   readonly #parts: CursorParts;
   readonly #leaseMs: number;
   /** The fields that identify the cursor in each request. */
-  readonly #place: { readonly log: string; readonly name: string };
+  readonly #cursorRef: { readonly log: string; readonly name: string };
   /** The cursor's id. It keeps the consumer from moving a recreated cursor with the same name. */
   #id: number | undefined;
   /** The epoch of the claim; 0 without one. */
@@ -129,7 +129,7 @@ export class CursorLoop {
     this.#log = log;
     this.#calls = log.calls;
     this.#parts = parts;
-    const shared = new SharedMoves(log.calls, async (stretch) => this.#moveOf(stretch));
+    const shared = new SharedMoves(log.calls, async (range) => this.#moveOf(range));
     this.#moves = new CursorMoves(
       (move) => this.#commit(move),
       shared,
@@ -137,7 +137,7 @@ export class CursorLoop {
       this.context,
     );
     this.#leaseMs = parts.leaseMs ?? claimMs;
-    this.#place = { log: log.name, name: parts.name };
+    this.#cursorRef = { log: log.name, name: parts.name };
   }
 
   get epoch(): number {
@@ -293,7 +293,7 @@ export class CursorLoop {
   }
 
   async #find(limits: Deadline): Promise<CursorDescription> {
-    return this.#calls.ask("findCursor", { ...this.#place, logId: this.#log.id }, limits);
+    return this.#calls.ask("findCursor", { ...this.#cursorRef, logId: this.#log.id }, limits);
   }
 
   async #findOrCreate(limits: Deadline): Promise<CursorDescription> {
@@ -337,7 +337,7 @@ export class CursorLoop {
       // skip records that retention deletes (see `#createdAtEnd`).
       const waitMs = this.#createdAtEnd > 0 ? 0 : claimWaitMs;
       const claim = { id: found.id, holder, waitMs, leaseMs: this.#parts.leaseMs };
-      const request = { type: "claim", ...this.#place, ...claim } as const;
+      const request = { type: "claim", ...this.#cursorRef, ...claim } as const;
       try {
         const limits = { signal, deadlineMs: clock.now() + patienceMs };
         return await this.#calls.ask("changeCursor", request, limits, { tryMsMax: answerMs });
@@ -373,7 +373,7 @@ export class CursorLoop {
     const claim = { id: this.#id, holder: this.#holder, epoch: this.#epoch, leaseMs };
     const sentMs = this.#calls.parts.clock.now();
     try {
-      await this.#change({ type: "claim", ...this.#place, ...claim }, limits);
+      await this.#change({ type: "claim", ...this.#cursorRef, ...claim }, limits);
       this.#heldUntilMs = Math.max(this.#heldUntilMs, sentMs + this.#leaseMs);
     } catch (error) {
       throw errorIn(this.#noteLoss(error), this.context, limits);
@@ -423,7 +423,7 @@ export class CursorLoop {
       type: "put",
       offset: to,
       epoch,
-      ...this.#place,
+      ...this.#cursorRef,
       ...which,
       ...(from > 0 && { from }),
     } as const;
@@ -476,13 +476,13 @@ export class CursorLoop {
       );
     }
     let isSent = false;
-    const moveOf = async (stretch: Promise<OffsetRange>): Promise<CursorMove> => {
-      const move = await this.#moveOf(await stretch);
+    const moveOf = async (range: Promise<OffsetRange>): Promise<CursorMove> => {
+      const move = await this.#moveOf(await range);
       isSent = true;
       return move;
     };
-    return this.#moves.append(offset, (stretch, turn) => {
-      const move = moveOf(stretch).catch((error: unknown) =>
+    return this.#moves.append(offset, (range, turn) => {
+      const move = moveOf(range).catch((error: unknown) =>
         Promise.reject(errorIn(this.#log.owned(notApplied(error)), this.context)),
       );
       // Prevent an unhandled rejection: if the append fails early, nothing awaits `move`.
@@ -500,7 +500,7 @@ export class CursorLoop {
       await this.#checkLog(limits);
       return this.#epochNow(limits);
     });
-    return { ...this.#place, id: this.#id, from, to, epoch };
+    return { ...this.#cursorRef, id: this.#id, from, to, epoch };
   }
 
   /** Ends the consumer if the error says that it lost the cursor. @returns The error to throw. */
@@ -515,7 +515,7 @@ export class CursorLoop {
     const { fields, outcome } = cause;
     const { holder } = fields;
     const who = typeof holder === "string" && holder !== "" ? holder : "Nobody";
-    const detail = `This consumer has lost the cursor ${JSON.stringify(this.#place.name)}.`;
+    const detail = `This consumer has lost the cursor ${JSON.stringify(this.#cursorRef.name)}.`;
     const options = { fields, outcome, cause };
     return new ProglogError("cursor-taken", `${detail} ${who} holds it now.`, options);
   }
@@ -569,7 +569,7 @@ export class CursorLoop {
   async #sendRelease(limits: Deadline): Promise<void> {
     const claim = { id: this.#id, epoch: this.#epoch };
     try {
-      await this.#change({ type: "release", ...this.#place, ...claim }, limits);
+      await this.#change({ type: "release", ...this.#cursorRef, ...claim }, limits);
     } catch (error) {
       // The claim has ended already.
       if (!hasCode(error, "cursor-taken")) throw error;

@@ -37,7 +37,7 @@ export type MoveCursor = (move: OffsetRange) => Promise<void>;
 export interface Sharing {
   readonly hasWorked: boolean;
   newRun(): Run | undefined;
-  send(run: Run, stretch: OffsetRange, ended: Promise<unknown>): Promise<Outcome>;
+  send(run: Run, range: OffsetRange, ended: Promise<unknown>): Promise<Outcome>;
 }
 
 /** Consecutive `commit()` calls, merged into one cursor move. */

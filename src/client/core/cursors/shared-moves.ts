@@ -33,12 +33,12 @@ const avoidable: ReadonlySet<string> = new Set([
 
 export class SharedMoves implements Sharing {
   readonly #calls: Calls;
-  readonly #moveOf: (stretch: OffsetRange) => Promise<CursorMove>;
+  readonly #moveOf: (range: OffsetRange) => Promise<CursorMove>;
   #countMax = Infinity;
   #failures = 0;
   #hasWorked = false;
 
-  constructor(calls: Calls, moveOf: (stretch: OffsetRange) => Promise<CursorMove>) {
+  constructor(calls: Calls, moveOf: (range: OffsetRange) => Promise<CursorMove>) {
     this.#calls = calls;
     this.#moveOf = moveOf;
   }
@@ -60,13 +60,13 @@ export class SharedMoves implements Sharing {
    * Sends a shared append, and settles its calls. If the outcome is `not_applied`, the calls stay
    * queued in their producers instead. Never rejects.
    */
-  async send({ offers }: Run, stretch: OffsetRange, ended: Promise<unknown>): Promise<Outcome> {
+  async send({ offers }: Run, range: OffsetRange, ended: Promise<unknown>): Promise<Outcome> {
     const delivery = new Delivery({ parts: [] });
     const calls = offers.map(({ call }) => call);
     for (const call of calls) call.delivery = delivery;
     try {
       const parts = partsOf(offers);
-      const cursor = await this.#moveOf(stretch);
+      const cursor = await this.#moveOf(range);
       const send = present(this.#calls.sendShared, "a client has atomic appends");
       settleAll(offers, parts, await send({ parts, cursor, delivery, calls, ended }));
       this.#hasWorked = true;

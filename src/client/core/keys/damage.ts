@@ -1,6 +1,6 @@
 /**
- * Has the leader search a log for lost records, and waits for the end. The leader stops a search
- * if nobody asks about it, so each answer is followed by the next question.
+ * Implements `acceptDamage()`: asks the leader to search a log for lost records, and polls until
+ * it's done. Polling is continuous, because the leader stops a search that nobody polls.
  */
 import type { DamageReport } from "../../../common/api/damage.js";
 import { ProglogError } from "../../../common/errors.js";

@@ -1,6 +1,6 @@
 /**
- * Lets the updates of one key run one after the other, because concurrent updates would only make
- * each other start again. Transactions use it too.
+ * A per-key lock that serializes a client's updates, because concurrent updates of one key would
+ * only force each other to retry. Transactions use it too.
  *
  * The lock only saves work. It isn't needed for safety, because the cluster checks each append
  * anyway. So a lock expires if its holder takes much longer than expected, and nobody waits past
@@ -22,11 +22,11 @@ interface LockOptions {
   readonly runMs?: number | undefined;
 }
 
-/** A place in the line for one key. */
+/** An entry in one key's wait queue. */
 interface Waiter {
   readonly keyLock: KeyLock;
   readonly key: string;
-  /** Resolves when the earlier places are left. Never rejects. */
+  /** Resolves when all earlier waiters have left. Never rejects. */
   readonly before: Promise<void> | undefined;
   readonly leave: () => void;
 }
@@ -47,7 +47,7 @@ export function contendedError(
 }
 
 export class KeyLock {
-  /** The open updates of the log, except those of loops with a cursor. */
+  /** The open updates of the log, except those of consumers with a cursor. */
   readonly workload = new Workload();
   readonly #clock: Clock;
   /** For each key, a promise that resolves when the last update has ended, or its lock has. */
@@ -67,38 +67,38 @@ export class KeyLock {
    * @returns A function that releases the lock.
    * @throws the signal's reason.
    */
-  async take(key: string, terms: LockOptions): Promise<() => void> {
-    return KeyLock.takeAll([{ keyLock: this, key }], terms);
+  async take(key: string, options: LockOptions): Promise<() => void> {
+    return KeyLock.takeAll([{ keyLock: this, key }], options);
   }
 
   /**
-   * Like `take`, for keys of any logs. It joins all lines in one step, so that no two callers wait
-   * for each other. The locks' time starts again when the caller has reached all of them.
+   * Like `take`, for keys of any logs. It joins all wait queues atomically, which prevents
+   * deadlock. The locks' expiry restarts once the caller has reached the front of every queue.
    */
   static async takeAll(
     keys: readonly { readonly keyLock: KeyLock; readonly key: string }[],
     { signal, waitMs, runMs = 0 }: LockOptions,
   ): Promise<() => void> {
     const holdMs = holdMsMin + 2 * runMs;
-    const places = keys.map(({ keyLock, key }) => keyLock.#join(key));
-    if (places.some(({ before }) => before !== undefined)) {
-      // Otherwise, the line for one busy key would spread to all other keys of its callers.
+    const waiters = keys.map(({ keyLock, key }) => keyLock.#join(key));
+    if (waiters.some(({ before }) => before !== undefined)) {
+      // Locks expire while the caller waits for others, or one busy key would block all its keys.
       const expired: Waiter[] = [];
-      const reach = async (place: Waiter): Promise<Timer> => {
-        const { keyLock, before } = place;
+      const reach = async (waiter: Waiter): Promise<Timer> => {
+        const { keyLock, before } = waiter;
         if (before !== undefined) await keyLock.#wait(before, signal, waitMs);
         return keyLock.#clock.setTimer(holdMs, () => {
-          place.leave();
-          expired.push(place);
+          waiter.leave();
+          expired.push(waiter);
         });
       };
-      for (const early of await Promise.all(places.map(reach))) early.cancel();
-      // These places only keep later callers out. Waiting for them would hold up the busy key.
-      for (const { keyLock, key } of expired) places.push(keyLock.#join(key));
+      for (const early of await Promise.all(waiters.map(reach))) early.cancel();
+      // Rejoin only to keep later callers out. Waiting again would hold up the busy key.
+      for (const { keyLock, key } of expired) waiters.push(keyLock.#join(key));
     }
     const leave = (): void => {
       timer?.cancel();
-      for (const place of places) place.leave();
+      for (const waiter of waiters) waiter.leave();
     };
     const [first] = keys;
     const timer = first && first.keyLock.#clock.setTimer(holdMs, leave);

@@ -1,6 +1,6 @@
 /**
- * `listKeys` and `history` of both clients. A server may end a page before it has found a record,
- * and `onInvalid` may take all of them, so these calls ask again until they have something to show.
+ * Implements `listKeys` and `history` for both clients. A server may return an empty page, and
+ * `onInvalid` may filter out every record, so these calls fetch pages until one has a record.
  *
  * Invariant: a page is empty only if its `next` is null.
  */
@@ -82,8 +82,8 @@ export async function listKeys<Item>(
   const request: KeysRequest = { keyPrefix: checkKey(keyPrefix), reverse, limit: limitOf(options) };
   const start = checkKey(after ?? "");
   warnOfUndefined(log.calls, "keys", options, log.context);
-  return firstFilled(parts, options, async (place, limits, next: string = start) =>
-    log.calls.ask("listKeys", { ...place, ...request, after: next }, limits),
+  return firstFilled(parts, options, async (logRef, limits, next: string = start) =>
+    log.calls.ask("listKeys", { ...logRef, ...request, after: next }, limits),
   );
 }
 
@@ -97,8 +97,8 @@ export async function historyOf<Item>(
   if (start !== undefined && !(Number.isSafeInteger(start) && start >= 0))
     throw invalid("Option before must be an offset or null.");
   const request: KeyHistoryRequest = { key, limit: limitOf(options) };
-  return firstFilled(parts, options, async (place, limits, next?: number) =>
-    parts.log.calls.ask("keyHistory", { ...place, ...request, before: next ?? start }, limits),
+  return firstFilled(parts, options, async (logRef, limits, next?: number) =>
+    parts.log.calls.ask("keyHistory", { ...logRef, ...request, before: next ?? start }, limits),
   );
 }
 
@@ -109,7 +109,7 @@ function limitOf({ limit = pageLimit.default }: PageOptions): number {
 }
 
 type Ask<Next> = (
-  place: { readonly log: string; readonly logId: number },
+  logRef: { readonly log: string; readonly logId: number },
   limits: Deadline,
   next?: Next,
 ) => Promise<RecordPage<Next>>;
@@ -121,7 +121,7 @@ async function firstFilled<Item, Next>(
   ask: Ask<Next>,
 ): Promise<RecordPage<Next, Item>> {
   const { addData } = transport;
-  const fits = validatorOf(transport, options);
+  const validate = validatorOf(transport, options);
   const { signal, timeoutMs } = options;
   for (let from: Next | undefined; ;) {
     const page: RecordPage<Next> = await log.run({ signal, timeoutMs }, [], async (limits) => {
@@ -132,10 +132,10 @@ async function firstFilled<Item, Next>(
     for (const record of page.records) {
       const item = transport.itemOf(record);
       if (addData !== undefined) {
-        // No schema fits the copy of an erasure's tombstone, which `read` passes over too.
+        // Skip a copy of an erasure's tombstone, as `read` does, because it matches no schema.
         if (isErasureMarker(item as Markable)) continue;
-        if (fits === undefined) addData(item as never);
-        else if (!(await fits(item, addData))) continue;
+        if (validate === undefined) addData(item as never);
+        else if (!(await validate(item, addData))) continue;
       }
       records.push(item as Item);
     }

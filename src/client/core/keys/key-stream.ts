@@ -74,7 +74,7 @@ export interface KeyVersion {
   readonly tag: string;
 }
 
-/** A transaction's option for a read. It's called before the schema can refuse a record. */
+/** An internal read option for transactions: a callback that runs before schema validation. */
 export const onVersion = Symbol("onVersion");
 
 interface InnerReadOptions extends KeyReadOptions {
@@ -107,14 +107,14 @@ export interface KeyAppends<Value, Terms extends KeyTerms> {
   append(
     records: readonly RecordInput[],
     options: Terms,
-    /** Replaces the option `after`, if the call has already taken its turn in the loop. */
+    /** Replaces the option `after`, if the call has already taken its turn in the consumer. */
     move?: Promise<AfterStep>,
   ): Promise<{ readonly offset: number; readonly timestampMs: number }>;
   /** @throws ProglogError `invalid-request` for anything but a job or a cursor's record. */
   loopOf(after: NonNullable<Terms["after"]>): AfterLoop;
 }
 
-/** The first records of a key. With `isWhole`, they are all. */
+/** The first records of a key. With `isWhole`, the key has no others. */
 export interface FirstRecords<Item> {
   readonly records: Item[];
   readonly isWhole: boolean;
@@ -125,7 +125,7 @@ export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
   /**
    * Yields untyped records, with the tombstones of erasures.
    *
-   * @param last If given, the loop may leave out all but this many of the newest records.
+   * @param last If given, the consumer may leave out all but this many of the newest records.
    */
   readonly consume: (
     options: KeyOptions & KeyReadOptions & { readonly from?: number },
@@ -163,7 +163,7 @@ export interface LastOffset {
 const backoff = { baseMs: 4, maxMs: 60 };
 /** How long a read or an append of the last try may take, even after the call's deadline. */
 export const lastTryMs = 1000;
-/** Updates of different keys run side by side, but each must first read its key. */
+/** The back-pressure weight of updates that run concurrently. Each must first read its key. */
 export const concurrentUpdateWeight = commitWeight / 8;
 
 /** The options of an append that a key's stream has to know. */
@@ -249,7 +249,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
    */
   #stateMaker(options: unknown): (all: readonly Item[]) => Promise<KeyState<Item>> {
     const { addData } = this.#parts.transport;
-    const fits = validatorOf({ addData }, options);
+    const validate = validatorOf({ addData }, options);
     const reported = new Map<number, Item>();
     return async (all) => {
       const lastOffset = all.at(-1)?.offset ?? null;
@@ -259,10 +259,10 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
         const known = reported.get(record.offset);
         // After a restore, another record may have the offset.
         if (known !== undefined && known.timestampMs === record.timestampMs) continue;
-        // A typed stream passes over the copies of erasures' tombstones, as a typed loop does.
+        // A typed stream skips the copies of erasures' tombstones, as a typed consumer does.
         if (isErasureMarker(record)) continue;
-        if (fits === undefined) addData(record as never);
-        if (fits === undefined || (await fits(record, addData))) records.push(record);
+        if (validate === undefined) addData(record as never);
+        if (validate === undefined || (await validate(record, addData))) records.push(record);
         else reported.set(record.offset, record);
       }
       return { records, lastOffset };
@@ -302,21 +302,25 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     const deadlineMs = clock.now() + (given.timeoutMs ?? readTimeoutMs);
     const first = readFirst && (await readFirst(given, last));
     if (first?.isWhole === true) return first.records;
-    // The loop gets all of its time, so that the call before it never makes a read fail.
+    // The consumer gets the full timeout, so that a slow `readFirst` never fails the read.
     const options = { key: this.key, ...given };
     for (let records = first?.records ?? []; ; records = []) {
-      // The loop must find this record again. Otherwise it was removed, or the log was restored.
-      let seam = records.pop();
+      // The consumer must find this record again. Otherwise it was removed, or the log was
+      // restored.
+      let overlap = records.pop();
       try {
-        for await (const record of seam
-          ? consume({ from: seam.offset, ...options })
+        for await (const record of overlap
+          ? consume({ from: overlap.offset, ...options })
           : consume(options, last)) {
-          if (seam && (seam.offset !== record.offset || seam.timestampMs !== record.timestampMs))
+          if (
+            overlap &&
+            (overlap.offset !== record.offset || overlap.timestampMs !== record.timestampMs)
+          )
             break;
-          seam = undefined;
+          overlap = undefined;
           records.push(record);
         }
-        if (seam === undefined) return records;
+        if (overlap === undefined) return records;
       } catch (error) {
         // Retention has overtaken the read. Deleted records count as never written, so start again.
         if (trimmedTo(error) === 0 || clock.now() >= deadlineMs) throw error;
@@ -361,7 +365,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
       if (lastOffset !== undefined) this.#ownCondition(options);
       records = listOf(values).map((value) => this.#withKey(transport.inputOf(value)));
     } catch (error) {
-      // An update has already taken its turn in the loop.
+      // An update has already taken its turn in the consumer.
       return failAppend(this.#parts, move === undefined ? terms.after : undefined, error);
     }
     const { offset, timestampMs } = await transport.append(
@@ -497,7 +501,8 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     options: object | undefined,
     expected = lastOffset,
   ): number | null {
-    // The newer record may be from an earlier call with this name. Only the cluster can tell.
+    // The newer record may be from an earlier call with this idempotency key. Only the cluster can
+    // tell.
     const isNamed = Reflect.get({ ...options }, "idempotencyKey") !== undefined;
     if (expected === lastOffset || (isNamed && (expected ?? -1) < (lastOffset ?? -1)))
       return expected;

@@ -4,7 +4,7 @@
  */
 import { erasedHeader, removedHeader } from "../../../common/api/removal.js";
 
-/** The parts of a record that show whether it is one of them. */
+/** The fields that show whether a record is a stub or an erasure's tombstone. */
 export interface Markable {
   readonly headers: Readonly<Record<string, string>>;
   readonly key?: unknown;

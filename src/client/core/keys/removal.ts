@@ -85,7 +85,7 @@ async function startPasses(log: LogLookup, limits: () => Deadline): Promise<[Pas
   return passes;
 }
 
-/** A repeat does no harm, so a missing answer only means that the cluster is unavailable. */
+/** Retrying is harmless, so an unknown outcome is reported as `unavailable`. */
 async function poll(calls: Calls, request: CompactRequest, limits: Deadline): Promise<Compaction> {
   return calls.ask("compactLog", request, limits).catch((cause: unknown) => {
     if (!hasCode(cause, "outcome-unknown")) throw cause;

@@ -1,13 +1,14 @@
 /**
- * The newest record of each key of a log, in memory, kept current by a loop that follows the log.
+ * The newest record of each key of a log, in memory, kept current by a consumer that follows the
+ * log.
  *
  * A table that lags can miss a tombstone, because tombstones are removed after some time. The nodes
- * then end its loop with `tombstones-purged`, and the table loads the log again. A load itself goes
- * on while it is younger than `tombstoneMs`: a tombstone outlives its key's records by that time,
- * so the load never saw them.
+ * then end its consumer with `tombstones-purged`, and the table loads the log again. A load itself
+ * continues while it is younger than `tombstoneMs`: a tombstone outlives its key's records by that
+ * time, so the load never saw them.
  *
- * Invariants: a table never serves old records without a word. Once its loop has failed, reading
- * the table throws the loop's error. It never serves a state that is only partly loaded.
+ * Invariants: a table never silently serves stale records. Once its consumer has failed, reading
+ * the table throws the consumer's error. It never serves a state that is only partly loaded.
  */
 import { onAbort } from "../../../common/abort.js";
 import {
@@ -56,7 +57,7 @@ export interface TableParts<Row> {
   /** Creates the log if that is allowed, and says where it ends. */
   readonly endOffset: (options: CallOptions) => Promise<number>;
   readonly describe: (options: CallOptions) => Promise<Removals>;
-  /** `onProgress` hears that the loop has no further record before an offset. */
+  /** `onProgress` is called with an offset before which the consumer has no more records. */
   readonly consume: (
     options: ConsumeOptions,
     own: { readonly purgeCount: number; readonly onProgress?: (offset: number) => void },
@@ -68,7 +69,7 @@ export interface TableParts<Row> {
    * key. The function throws if the value is invalid.
    */
   readonly rowOf: (record: never) => (() => Row) | undefined;
-  /** Only with the option `onInvalid`. A record that doesn't fit then removes its key. */
+  /** Only with the option `onInvalid`. An invalid record then removes its key. */
   readonly fits?: Validator | undefined;
   readonly withLastError: (message: string) => string;
   readonly clock: Clock;
@@ -85,7 +86,7 @@ interface Loaded<Row> {
   readonly purgeCount: number;
 }
 
-/** A table gives up if tombstones are removed in front of it during so many loads in a row. */
+/** A table gives up after this many consecutive loads have failed with `tombstones-purged`. */
 const loadsMax = 20;
 const backoff = { baseMs: 50, maxMs: 2000 };
 
@@ -139,12 +140,12 @@ export class Table<Row> {
     return table;
   }
 
-  /** @param newsFrom Records from this offset on count as changes. */
-  async #load(limits: CallOptions, newsFrom: number): Promise<Loaded<Row>> {
+  /** @param changesFrom Records from this offset on count as changes. */
+  async #load(limits: CallOptions, changesFrom: number): Promise<Loaded<Row>> {
     const { clock, random, run } = this.#parts;
     for (let tries = 1; ; tries += 1) {
       try {
-        return await this.#loadOnce(limits, newsFrom);
+        return await this.#loadOnce(limits, changesFrom);
       } catch (error) {
         if (!hasCode(error, "tombstones-purged") || tries === loadsMax) throw error;
       }
@@ -154,14 +155,14 @@ export class Table<Row> {
     }
   }
 
-  async #loadOnce(limits: CallOptions, newsFrom: number): Promise<Loaded<Row>> {
+  async #loadOnce(limits: CallOptions, changesFrom: number): Promise<Loaded<Row>> {
     const parts = this.#parts;
     const [rows, changed] = [new Map<string, () => Row>(), new Set<string>()];
     const ageMs = stopwatch(parts.clock);
     const end = await parts.endOffset(limits);
     const first = await parts.describe(limits);
     this.#isCompacted = first.compact === true;
-    // Without the setting, tombstones go at most once an hour, and starting again is good enough.
+    // Without the setting, tombstones are purged at most hourly, so reloading is good enough.
     let { purgeCount = 0, tombstoneMs = 0 } = first;
     let next = 0;
     const onProgress = (offset: number): void => void (next = Math.max(next, offset));
@@ -173,9 +174,9 @@ export class Table<Row> {
           next = offset + 1;
           if (key === undefined) continue;
           const row = parts.rowOf(record as never);
-          const isUnfit = row && parts.fits && !(await parts.fits(record, row));
-          put(rows, key, isUnfit ? undefined : row);
-          if (offset >= newsFrom) changed.add(key);
+          const isInvalid = row && parts.fits && !(await parts.fits(record, row));
+          put(rows, key, isInvalid ? undefined : row);
+          if (offset >= changesFrom) changed.add(key);
         }
         return { rows, changed, next: Math.max(next, end), purgeCount };
       } catch (error) {
@@ -255,18 +256,18 @@ export class Table<Row> {
     const { clock } = this.#parts;
     await new Promise<void>((resolve) => {
       const end = (): void => {
-        this.#waiting.delete(look);
+        this.#waiting.delete(check);
         timer.cancel();
         forget();
         resolve();
       };
-      const look = (): void => {
+      const check = (): void => {
         if (offset < this.#next || this.#hasEnded) end();
       };
       const timer = clock.setTimer(Math.max(0, deadlineMs - clock.now()), end);
       const forget = onAbort(signal, end);
-      this.#waiting.add(look);
-      look();
+      this.#waiting.add(check);
+      check();
     });
     signal.throwIfAborted();
   }
@@ -281,7 +282,7 @@ export class Table<Row> {
 
   #reach(next: number): void {
     this.#next = Math.max(this.#next, next);
-    if (this.#waiting.size > 0) for (const look of this.#waiting) look();
+    if (this.#waiting.size > 0) for (const check of this.#waiting) check();
   }
 
   /** Stops following the log. The table keeps its records. Closing the client does the same. */
@@ -326,8 +327,9 @@ export class Table<Row> {
         const { key } = record;
         // The records and `rowOf` come from one transport, and only it knows their type.
         const row = key === undefined ? undefined : rowOf(record as never);
-        const isUnfit = row && fits && !(await fits(record, row));
-        if (key !== undefined && put(this.#rows, key, isUnfit ? undefined : row)) this.#tell(key);
+        const isInvalid = row && fits && !(await fits(record, row));
+        if (key !== undefined && put(this.#rows, key, isInvalid ? undefined : row))
+          this.#notify(key);
         this.#reach(record.offset + 1);
         busyMs += clock.now() - startMs;
         if (busyMs < busyMsMax) continue;
@@ -341,7 +343,7 @@ export class Table<Row> {
     }
   }
 
-  /** Waits out an outage, as the loop that follows does. */
+  /** Reloads the table, and retries throughout an outage, like a consumer with `follow`. */
   async #loadAgain(): Promise<Loaded<Row>> {
     const { signal } = this.#closing;
     const { clock, random } = this.#parts;
@@ -349,14 +351,14 @@ export class Table<Row> {
       try {
         return await this.#load({ signal }, this.#next);
       } catch (error) {
-        const isPassing = error instanceof ProglogError && error.retryable;
-        if (!isPassing && trimmedTo(error) === 0) throw error;
+        const isTransient = error instanceof ProglogError && error.retryable;
+        if (!isTransient && trimmedTo(error) === 0) throw error;
       }
       await sleep(clock, backoffMs(random, tries, backoff), signal);
     }
   }
 
-  /** Takes all new rows at once, and then tells the listeners the differences. */
+  /** Swaps in all new rows at once, and then notifies the listeners of the differences. */
   async #replace({ rows, changed, next }: Loaded<Row>): Promise<void> {
     const old = this.#rows;
     const breaks = new EventLoopYielder(this.#parts.clock);
@@ -364,14 +366,14 @@ export class Table<Row> {
     const removed = [...old.keys()].filter((key) => !rows.has(key));
     for (const key of [...removed, ...[...changed].filter((one) => rows.has(one))]) {
       this.#closing.signal.throwIfAborted();
-      this.#tell(key);
+      this.#notify(key);
       const pause = breaks.take();
       if (pause !== undefined) await pause;
     }
     this.#reach(next);
   }
 
-  #tell(key: string): void {
+  #notify(key: string): void {
     try {
       this.#listeners.tell(key, this.#rows.get(key)?.());
     } catch (error) {

@@ -18,7 +18,7 @@ import { checkTimeout } from "./read-options.js";
  */
 export type WriteConcern = "majority" | "all" | number;
 
-/** Options of every append. `CursorItem` is a record from a loop with a cursor. */
+/** Options of every append. `CursorItem` is a record from a consumer with a cursor. */
 export interface BaseAppendOptions<CursorItem> extends Delay {
   /**
    * Append only if the first record gets exactly this offset. If not, the call throws
@@ -74,7 +74,7 @@ export const isResend = Symbol("isResend");
 /** The options of an append, with those that only the client itself gives. */
 export interface InternalAppendOptions extends BaseAppendOptions<unknown> {
   readonly sequence?: number | undefined;
-  /** The call keeps its place in its producer until this has passed. */
+  /** The call keeps its position in its producer's queue until this check has passed. */
   readonly [checkFirst]?: AppendCheck;
   /** Later calls may already wait for this one, so it must not queue up behind them. */
   readonly [isResend]?: boolean;
@@ -83,7 +83,7 @@ export interface InternalAppendOptions extends BaseAppendOptions<unknown> {
 /** What an append with `after` does besides appending. */
 export type AfterStep = CursorMove | JobFinish;
 
-/** Runs the appends that have a record in `after`: its cursor's loop, or the hold on its job. */
+/** Runs the appends that have `after`. Implemented by a cursor's consumer, and by `HeldJob`. */
 export interface AfterLoop {
   append<T>(
     offset: number,
@@ -128,7 +128,9 @@ export function checkInteger(name: string, value: number | undefined): void {
   throw invalid(`Option ${name} must be an integer from 0 to 2^53-1.`);
 }
 
-/** Refuses the names that an HTTP header can't carry unchanged, so that both clients agree. */
+/**
+ * Refuses idempotency keys that an HTTP header can't carry unchanged, so that both clients agree.
+ */
 function checkKeyed({ idempotencyKey: key, after }: BaseAppendOptions<unknown>): void {
   const isText = typeof key === "string" && !/^ | $|[\p{Cc}\p{Cs}\ufffd]/u.test(key);
   const bytes = isText ? new TextEncoder().encode(key).length : 0;

@@ -32,7 +32,7 @@ export class JsonValue {
   }
 }
 
-/** A value whose text may lack something. It's only searched if a log asks for that. */
+/** A value that may have lost data as JSON. It's only searched if `warnOfLoss` samples it. */
 class SuspectValue extends JsonValue {
   readonly #source: unknown;
 
@@ -101,7 +101,7 @@ export interface RecordInput {
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
-/** Returns a record as it is, and makes one of a bare value. */
+/** Returns a record unchanged, or wraps a bare value in a record. */
 export function inputOf(given: RecordInput | RecordValue): RecordInput {
   const isInput = typeof given === "object" && (given as unknown) !== null && "value" in given;
   return isInput ? given : { value: given as RecordValue };

@@ -1,6 +1,6 @@
 /**
  * Warns of an option that is given as `undefined`, if that turns off a check or a filter. It's
- * usually a slip, as in `{ key: user.id }` without an id. But programs may mean it, so the call
+ * usually a mistake, as in `{ key: user.id }` without an id. But programs may mean it, so the call
  * goes on, and a client warns only once of each option.
  */
 import { warnerOf } from "../../../common/callbacks.js";

@@ -21,13 +21,13 @@ interface Log {
 }
 
 /** A program may open its log for each request, with a setting that it computes. */
-const wishesMax = 16;
+const requestedMax = 16;
 
 export class UnusedSettings {
   readonly #log: Log;
-  readonly #wishes: RequestedSetting[] = [];
+  readonly #requested: RequestedSetting[] = [];
   #comparedCount = 0;
-  /** The settings in the last answer about the log. If they fit, nobody has to be asked. */
+  /** The log's last reported settings. If they match, no request is needed. */
   seen: LogSettings | undefined;
 
   constructor(log: Log) {
@@ -37,26 +37,29 @@ export class UnusedSettings {
   add(settings: LogSettings): void {
     for (const name of settingNames) {
       const value = settings[name];
-      if (value === undefined || this.#wishes.length >= wishesMax) continue;
-      const isKnown = this.#wishes.some((wish) => wish.name === name && wish.value === value);
-      if (!isKnown) this.#wishes.push({ name, value });
+      if (value === undefined || this.#requested.length >= requestedMax) continue;
+      const isKnown = this.#requested.some((one) => one.name === name && one.value === value);
+      if (!isKnown) this.#requested.push({ name, value });
     }
   }
 
   /** Compares what was added since the last call. The log must exist. */
   compare(): void {
-    const wishes = this.#wishes.slice(this.#comparedCount);
-    this.#comparedCount = this.#wishes.length;
-    if ((this.seen === undefined ? wishes : differencesOf(wishes, this.seen)).length === 0) return;
-    // The program's own calls report an outage, and a token needn't have the right to list logs.
-    this.#log.calls.within({}, async (limits) => this.#tell(wishes, limits)).catch(() => undefined);
+    const requested = this.#requested.slice(this.#comparedCount);
+    this.#comparedCount = this.#requested.length;
+    if ((this.seen === undefined ? requested : differencesOf(requested, this.seen)).length === 0)
+      return;
+    // The program's own calls report an outage, and a token needn't have permission to list logs.
+    this.#log.calls
+      .within({}, async (limits) => this.#warnIfDifferent(requested, limits))
+      .catch(() => undefined);
   }
 
-  async #tell(wishes: readonly RequestedSetting[], limits: Deadline): Promise<void> {
+  async #warnIfDifferent(requested: readonly RequestedSetting[], limits: Deadline): Promise<void> {
     const { name, calls } = this.#log;
-    // A node catches up before it lists logs, so a setting that has just changed is no difference.
+    // A node catches up before it lists logs, so a recent change causes no false warning.
     const [stored] = (await calls.ask("listLogs", { prefix: name, limit: 1 }, limits)).logs;
-    const differences = stored?.name === name ? differencesOf(wishes, stored) : [];
+    const differences = stored?.name === name ? differencesOf(requested, stored) : [];
     if (differences.length === 0) return;
     this.#log.warn(
       `The settings of the log ${name} differ from its create option: ` +
@@ -67,8 +70,8 @@ export class UnusedSettings {
 }
 
 /** A description leaves out a switch that is off, and a number that was never set. */
-function differencesOf(wishes: readonly RequestedSetting[], stored: LogSettings): string[] {
-  return wishes
+function differencesOf(requested: readonly RequestedSetting[], stored: LogSettings): string[] {
+  return requested
     .filter(({ name, value }) => Number(stored[name] ?? 0) !== Number(value))
     .map(({ name, value }) => `${name} is ${stored[name] ?? "unset"}, not ${value}`);
 }

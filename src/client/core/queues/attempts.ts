@@ -1,5 +1,5 @@
 /**
- * The handlers that a worker runs: starts them, tells them to stop, and settles their jobs.
+ * Runs a worker's job handlers: starts them, aborts them, and settles their jobs.
  *
  * Invariants: each attempt ends once, whatever its handler does or throws. A handler that was told
  * to stop can't finish its job.
@@ -29,7 +29,7 @@ export interface AttemptsParts<Job extends AnyJob> {
   readonly addData: ((item: never) => unknown) | undefined;
   readonly timeoutMs: number | undefined;
   readonly backoff: ((job: Job, error: unknown) => unknown) | undefined;
-  /** Hears of each failed attempt. */
+  /** Called for each failed attempt. */
   readonly onError: (error: unknown, job: Job) => void;
   /** Called when a slot has become free. */
   readonly onEnd: () => void;
@@ -100,18 +100,18 @@ export class Attempts<Job extends AnyJob> {
     this.#end(held, thrown);
   }
 
-  /** Tells the handler of a cancelled job to stop, and soon goes on without it. */
+  /** Aborts the handler of a cancelled job, and waits at most `stopMs` for it. */
   cancel(held: HeldJob<Job>): void {
     if (held.reason !== undefined) return;
     this.#stop(held, new DOMException("The job was cancelled.", "AbortError"));
   }
 
-  /** Tells all handlers to stop, and soon goes on without them. */
+  /** Aborts all handlers, and waits at most `stopMs` for them. */
   stopAll(reason: Error): void {
     for (const held of this.#running) this.#stop(held, reason);
   }
 
-  /** Tells all handlers to stop, and goes on without them at once. */
+  /** Aborts all handlers without waiting for them. */
   abandon(reason: Error): void {
     for (const held of this.#running) {
       held.abort(reason);
@@ -142,14 +142,14 @@ export class Attempts<Job extends AnyJob> {
     timer?.cancel();
     if (reason?.name === "TimeoutError") this.#fail(held, reason);
     else if (held.isCancelled) leases.settle(held, "cancelled");
-    // The job isn't to blame. The worker's next call leaves it out, and so gives it back.
+    // This isn't a failure of the job. The worker's next call omits its lease, which releases it.
     else if (reason !== undefined) leases.all.delete(held);
     else if (thrown !== undefined) this.#fail(held, thrown.error);
     else leases.settle(held, "done");
     onEnd();
   }
 
-  /** Asks the program. If that goes wrong, the job gets its usual pause. */
+  /** Calls the `backoff` option. If that fails, the job gets its usual retry delay. */
   #pauseOf({ job, context }: HeldJob<Job>, error: unknown): number | undefined {
     const { backoff, onError } = this.#parts;
     try {

@@ -2,8 +2,8 @@
  * Turns the options `delayMs` and `runAt` of an append into the headers that a queue reads.
  * A queue would make a job with a wrong header dead, so wrong values are refused here.
  *
- * A delay belongs to one append. If a program hands on the headers that it has read, the delay
- * among them must not delay the next record too (ADR-0039). All this also holds for `JobRules`.
+ * A delay belongs to one append. If a program reuses the headers that it has read, the delay among
+ * them must not delay the next record too (ADR-0039). All this also holds for `JobRules`.
  */
 import { hasRules, headersOfRules, ruleHeaders } from "../../../common/api/job-options.js";
 import type { JobRules } from "../../../common/api/job-options.js";
@@ -42,13 +42,13 @@ export function noteRead(headers: Headers): void {
   if (hasDelay(headers)) readHeaders.set(headers, { ...headers });
 }
 
-/** If the program has handed on the headers of a read record, removes its delay from their copy. */
+/** If the program reuses the headers of a record that it read, removes the delay from the copy. */
 export function dropReadDelay(given: object, copy: Headers): Headers {
   const read = readHeaders.get(given);
   return read === undefined ? copy : without(copy, (name) => copy[name] === read[name]);
 }
 
-/** A job's delay is over. Its headers can still be read by name, but no copy gets them. */
+/** Makes a job's delay and rule headers non-enumerable, so that copies don't inherit them. */
 export function hideDelay(job: { headers?: Headers }): void {
   const { headers } = job;
   if (headers === undefined || !hasDelay(headers)) return;
@@ -103,7 +103,7 @@ function delayHeader(delayMs: unknown): [string, string] {
 }
 
 function timeHeader(runAt: Date | number | string, clock: Clock): [string, string] {
-  // A text without a zone would mean another time on each machine.
+  // A string without a time zone would mean a different time on each machine.
   const time = typeof runAt === "string" ? parseTimestamp(runAt) : runAt;
   const isTime = typeof time === "number" || "getTime" in Object(time);
   const atMs = isTime ? new Date(time ?? 0).getTime() : Number.NaN;

@@ -16,7 +16,7 @@ import { formatValue } from "../../../common/format-value.js";
 import { GiveUp, RetryAfter } from "./job.js";
 
 const limits = {
-  /** A long message leaves this much for the details. */
+  /** The bytes reserved for the details if the message is long. */
   detailsBytes: 400,
   lineBytes: 160,
   causes: 32,
@@ -55,7 +55,7 @@ function textOf(thrown: unknown, frames: readonly string[]): string {
   return details === "" ? start : start + detailsMark + details;
 }
 
-/** Takes one line after another, if it still fits with its line break. */
+/** Picks lines in order, skipping those that no longer fit. Line breaks count too. */
 function fitting(lines: readonly string[], bytesMax: number): ReadonlySet<string> {
   const kept = new Set<string>();
   let left = bytesMax;
@@ -139,7 +139,7 @@ function unlessThrown<T>(read: () => T): T | undefined {
 const encoder = new TextEncoder();
 const scratch = new Uint8Array(jobErrorBytesMax);
 
-/** The start of a text, in whole characters that UTF-8 can represent. */
+/** Truncates a string at a character boundary, and replaces unpaired surrogates. */
 function cut(text: string, bytesMax: number): string {
   const { read } = encoder.encodeInto(text, scratch.subarray(0, bytesMax));
   return text.slice(0, read).replace(/\p{Surrogate}/gu, "\ufffd");

@@ -30,7 +30,7 @@ type WhileWanted = <T>(step: Promise<T>) => Promise<T | undefined>;
 const idleMsMax = 20_000;
 
 export class JobFetcher<Job extends AnyJob> {
-  readonly #line: WorkerContext;
+  readonly #context: WorkerContext;
   readonly #leases: Leases<Job>;
   readonly #workerName: string;
   /** From the last answer. It tells the leader that the list of leases isn't outdated. */
@@ -40,8 +40,8 @@ export class JobFetcher<Job extends AnyJob> {
   /** An idle worker stays with its server. Otherwise, each call would ask for the members. */
   #idleServer: string | undefined;
 
-  constructor(line: WorkerContext, leases: Leases<Job>, workerName: string) {
-    this.#line = line;
+  constructor(context: WorkerContext, leases: Leases<Job>, workerName: string) {
+    this.#context = context;
     this.#leases = leases;
     this.#workerName = workerName;
   }
@@ -54,10 +54,10 @@ export class JobFetcher<Job extends AnyJob> {
    */
   async next(max: number, whileWanted: WhileWanted): Promise<Batch | undefined> {
     const { all, place, leaseMs } = this.#leases;
-    const { features } = this.#line.calls;
+    const { features } = this.#context.calls;
     let finished = max === 1 && features.has("doneWithTake") ? this.#leases.handOver() : undefined;
     let waitMs = finished === undefined ? this.#waitMs : 0;
-    let isLeftBehind = false;
+    let isSuperseded = false;
     const takeBack = (answer?: Settled): void => {
       if (finished !== undefined) this.#leases.takeBack(finished, answer);
       finished = undefined;
@@ -66,10 +66,10 @@ export class JobFetcher<Job extends AnyJob> {
       if (finished !== undefined) finished.mayBeOver = true;
       takeBack();
     };
-    const terms = { name: "takeJobs", leaseMs, first: this.#idleServer, onFailure } as const;
-    const call = retryUntilAnswered(this.#line, terms, () => {
+    const options = { name: "takeJobs", leaseMs, first: this.#idleServer, onFailure } as const;
+    const call = retryUntilAnswered(this.#context, options, () => {
       // Another try would end the newer call.
-      if (isLeftBehind) throw new Error("The worker has made a newer call.");
+      if (isSuperseded) throw new Error("The worker has made a newer call.");
       const holding = [...all].map(({ lease }) => lease);
       const [workerName, turn, done] = [this.#workerName, this.#turn, finished && [finished.lease]];
       const request = { workerName, max, waitMs, holding, turn, done, ...place };
@@ -79,7 +79,7 @@ export class JobFetcher<Job extends AnyJob> {
     }).then(
       (answered) => {
         const { lost, cancelled } = answered.answer;
-        // Even an answer that is left behind may be the only early news of a cancelled job.
+        // Even the answer to a superseded call may be the only early notice of a cancelled job.
         this.#leases.cancel(cancelled);
         if (finished !== undefined && lost === undefined) features.refused("doneWithTake");
         takeBack(lost && { lost, leaseMs });
@@ -95,7 +95,7 @@ export class JobFetcher<Job extends AnyJob> {
       },
     );
     const answered = await whileWanted(call);
-    isLeftBehind = true;
+    isSuperseded = true;
     this.#idleServer = answered?.answer.jobs.length === 0 ? answered.server : undefined;
     if (answered === undefined) return undefined;
     const { answer, sentMs } = answered;
@@ -108,9 +108,9 @@ export class JobFetcher<Job extends AnyJob> {
 
   /** How long the leader may wait for a job before it answers. */
   get #waitMs(): number {
-    // The server may be cut off from the leader, so it must answer once before it may take long.
+    // The server may be cut off from the leader, so don't long-poll until it has answered once.
     if (this.#hadJobs === undefined) return 0;
-    const { idleMs = idleMsMax } = this.#line.calls.parts.transport;
+    const { idleMs = idleMsMax } = this.#context.calls.parts.transport;
     const { all, leaseMs } = this.#leases;
     // While jobs are held, a silent leader must be noticed well within a lease.
     return this.#hadJobs || all.size > 0 ? Math.min(idleMs, Math.ceil(leaseMs / 5)) : idleMs;

@@ -1,6 +1,6 @@
 /**
- * What a queue needs of its own log, and of the log for its results.
- * log-base.ts provides it, for typed and untyped logs of both clients.
+ * The interface through which a queue uses its own log and its results log. log-base.ts provides
+ * it, for typed and untyped logs of both clients.
  */
 import type { CallOptions } from "../calls.js";
 import type { KeyAppends } from "../keys/key-stream.js";

@@ -39,7 +39,7 @@ export interface JobProducerParts {
   readonly context: Context;
   /** True if the queue is known to exist, and to have what the job needs. */
   readonly isReady: (job: CheckedJob) => boolean;
-  /** Makes sure of that. @throws ProglogError */
+  /** Makes `isReady` true for these jobs. @throws ProglogError */
   readonly prepare: (jobs: readonly CheckedJob[], limits: Deadline) => Promise<void>;
 }
 
@@ -106,7 +106,10 @@ export class JobProducer {
     }
   }
 
-  /** Takes the turn of `after` once for all tries, and uses it even if nothing is added. */
+  /**
+   * Sends all tries within one turn of `after`. The cursor moves, or the job finishes, even if
+   * nothing is added.
+   */
   async #sendAfter(call: Call, after: NonNullable<JobAppendOptions["after"]>): Promise<AddedJob[]> {
     const { lookup, records } = this.#parts.log;
     const held = heldJobOf(after);

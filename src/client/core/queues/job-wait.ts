@@ -1,7 +1,7 @@
 /**
- * Asks for the state of a job, and waits for its end with as many calls as that takes.
+ * Gets the state of a job, and long-polls until the job ends or `waitMs` has passed.
  *
- * Each try asks only for the time that is left, so an election doesn't start the wait anew.
+ * Each try asks only for the time that is left, so an election doesn't restart the wait.
  */
 import { operations } from "../../../common/api/operations.js";
 import { queueRanges } from "../../../common/api/queues.js";
@@ -14,7 +14,11 @@ import type { Deadline, Try } from "../retries.js";
 /** How long the leader may hold one call, unless the transport has a limit. */
 const holdMsMax = 20_000;
 
-/** @param limits Its deadline leaves out the wait. @throws ProglogError; the signal's reason. */
+/**
+ * @param limits Its deadline doesn't include `waitMs`.
+ *
+ * @throws ProglogError; the signal's reason.
+ */
 export async function waitForJob(
   calls: Calls,
   { waitMs = 0, waiter, ...job }: FindJobRequest,

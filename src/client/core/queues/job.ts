@@ -1,6 +1,6 @@
 /**
- * A job as its handler sees it, the errors with which a handler decides about it, and the worker's
- * hold on it.
+ * Defines the job that a handler receives, the errors `RetryAfter` and `GiveUp` that it can throw,
+ * and `HeldJob`, the worker's state for one attempt.
  *
  * Invariant: no append is sent for a job whose lease the worker has given up.
  */
@@ -100,7 +100,7 @@ interface HolderCalls {
   };
 }
 
-/** The leases of a worker, as each of them needs them. */
+/** The part of a worker's `Leases` that a `HeldJob` uses. */
 export interface LeaseHolder {
   readonly calls: HolderCalls;
   readonly place: { readonly log: string; readonly name: string };
@@ -147,7 +147,7 @@ const lazyProgress = {
   },
 };
 
-/** The hold on a job; undefined for anything but a job. */
+/** Returns a job's `HeldJob`, or undefined if the value isn't a job. */
 export function heldJobOf(job: unknown): HeldJob<AnyJob> | undefined {
   return Marked.heldOf(job);
 }
@@ -160,7 +160,10 @@ export class HeldJob<Item extends AnyJob> {
   untilMs = 0;
   /** Undefined while the attempt runs. */
   outcome: Outcome | undefined;
-  /** True once the leader has said so. From then on, nothing about the job is an error. */
+  /**
+   * True once the leader has reported the cancellation. From then on, nothing about the job is an
+   * error.
+   */
   isCancelled = false;
   /** A refusal of `after` that is reported only if the job turns out not to be cancelled. */
   refusal: Error | undefined;
@@ -168,7 +171,7 @@ export class HeldJob<Item extends AnyJob> {
   mayBeOver = false;
   /** Why the handler was told to stop. */
   reason: Error | undefined;
-  /** Ends the handler's time. */
+  /** The handler's timeout, or its grace period after an abort. */
   timer: Timer | undefined;
   /** The appends with `after` that haven't ended. */
   appends: Set<Promise<unknown>> | undefined;
@@ -252,7 +255,7 @@ export class HeldJob<Item extends AnyJob> {
     throw errorIn(error ?? new ProglogError("outcome-unknown", detail, { cause }), this.context);
   }
 
-  /** Runs an append that finishes the job. A cursor's loop has the same method. */
+  /** Runs an append that finishes the job. A cursor's consumer has the same method. */
   async append<T>(
     _offset: number,
     calls: object,
@@ -275,8 +278,8 @@ export class HeldJob<Item extends AnyJob> {
       all.delete(this);
       return receipt;
     } catch (error) {
-      const hasRival = this.#isFinished || this.appends.size > 1;
-      throw hasRival && hasCode(error, "job-finished")
+      const hasOtherAppend = this.#isFinished || this.appends.size > 1;
+      throw hasOtherAppend && hasCode(error, "job-finished")
         ? errorIn(this.#finishedError(), this.context)
         : refusalIn(error, this.context);
     } finally {

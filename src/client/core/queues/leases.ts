@@ -45,15 +45,15 @@ export class Leases<Job extends AnyJob> {
   /** The finished job that a call for more jobs is settling. */
   #handedOver: HeldJob<Job> | undefined;
   #isCalling = false;
-  /** The jobs that the call under way settles. */
+  /** The jobs that the call in flight settles. */
   #ending: readonly HeldJob<Job>[] = [];
   #isRenewingAside = false;
   #isRenewalDue = false;
   #isLeaving = false;
-  /** How late the last look at the leases was. */
+  /** How late the timer of the last lease check fired. */
   #lateMs = 0;
   #sending: Promise<void> | undefined;
-  #look: { readonly atMs: number; readonly timer: Timer } | undefined;
+  #nextCheck: { readonly atMs: number; readonly timer: Timer } | undefined;
 
   constructor(parts: LeasesParts<Job>, place: WorkerRef) {
     this.#parts = parts;
@@ -65,7 +65,7 @@ export class Leases<Job extends AnyJob> {
   add(held: HeldJob<Job>, untilMs: number): void {
     held.untilMs = untilMs;
     this.all.add(held);
-    this.#lookAt(untilMs - this.leaseMs * (1 - renewShare));
+    this.#checkAt(untilMs - this.leaseMs * (1 - renewShare));
   }
 
   /** Tells the queue how an attempt has ended, unless its lease is over. */
@@ -90,7 +90,7 @@ export class Leases<Job extends AnyJob> {
   }
 
   /**
-   * Hears which jobs were cancelled. Their leases stay, so that their keys wait for the handlers.
+   * Marks jobs as cancelled. Their leases stay, so their keys are blocked until the handlers end.
    */
   cancel(leases: readonly string[] = []): void {
     if (leases.length === 0) return;
@@ -117,7 +117,7 @@ export class Leases<Job extends AnyJob> {
 
   /** Gives up all leases, without telling the queue. */
   end(): void {
-    this.#look?.timer.cancel();
+    this.#nextCheck?.timer.cancel();
     for (const held of this.all) if (held.outcome !== undefined) this.#lose(held);
     this.all.clear();
   }
@@ -134,13 +134,13 @@ export class Leases<Job extends AnyJob> {
     this.#parts.onError(error, held.job);
   }
 
-  #lookAt(atMs: number): void {
-    if (atMs >= (this.#look?.atMs ?? Infinity)) return;
+  #checkAt(atMs: number): void {
+    if (atMs >= (this.#nextCheck?.atMs ?? Infinity)) return;
     const { clock } = this.calls.parts;
-    this.#look?.timer.cancel();
+    this.#nextCheck?.timer.cancel();
     const dueMs = Math.max(atMs, clock.now());
     const timer = clock.setTimer(Math.max(1, Math.floor(atMs - clock.now())), () => {
-      this.#look = undefined;
+      this.#nextCheck = undefined;
       const nowMs = clock.now();
       this.#lateMs = nowMs - dueMs;
       let nextMs = nowMs + this.leaseMs * renewShare;
@@ -150,22 +150,25 @@ export class Leases<Job extends AnyJob> {
         else nextMs = Math.min(nextMs, held.untilMs);
       }
       this.#parts.onSettled();
-      if (this.all.size > 0) this.#lookAt(nextMs);
+      if (this.all.size > 0) this.#checkAt(nextMs);
       if (this.#ending.length > 0) void this.#renewAside();
       void this.renew();
     });
-    this.#look = { atMs, timer };
+    this.#nextCheck = { atMs, timer };
   }
 
-  /** A call that settles jobs waits for the disk, and the other leases must not end meanwhile. */
+  /**
+   * Renews the other leases separately, so they don't expire while a settle call waits for the
+   * disk.
+   */
   async #renewAside(): Promise<void> {
     if (this.#isRenewingAside) return;
     this.#isRenewingAside = true;
     let others: HeldJob<Job>[] = [];
-    const line = { ...this.#parts, onError: () => undefined };
-    const terms = { name: "settleJobs", leaseMs: this.leaseMs } as const;
+    const context = { ...this.#parts, onError: () => undefined };
+    const options = { name: "settleJobs", leaseMs: this.leaseMs } as const;
     try {
-      const { answer, sentMs } = await retryUntilAnswered(line, terms, () => {
+      const { answer, sentMs } = await retryUntilAnswered(context, options, () => {
         const ending = new Set([...this.#ending, this.#handedOver]);
         others = [...this.all].filter((held) => !ending.has(held));
         return { ...this.place, renew: others.map(({ lease }) => lease) };
@@ -200,8 +203,8 @@ export class Leases<Job extends AnyJob> {
 
   async #call(): Promise<void> {
     let sent: Sent<Job> = { ended: [], running: [], leave: false };
-    const terms = { name: "settleJobs", leaseMs: this.leaseMs } as const;
-    const { answer, sentMs } = await retryUntilAnswered(this.#parts, terms, () => {
+    const options = { name: "settleJobs", leaseMs: this.leaseMs } as const;
+    const { answer, sentMs } = await retryUntilAnswered(this.#parts, options, () => {
       for (const held of sent.ended) held.mayBeOver = true;
       // This call names that job too, and either of the two may come first.
       if (this.#handedOver !== undefined) this.#handedOver.mayBeOver = true;
@@ -244,7 +247,7 @@ export class Leases<Job extends AnyJob> {
     }
     for (const held of running) {
       if (!lost.has(held.lease)) held.untilMs = Math.max(held.untilMs, sentMs + answer.leaseMs);
-      // An append that is under way may have finished the job.
+      // An append that is in flight may have finished the job.
       else if (!held.isCancelled && !held.isStoring && (held.appends?.size ?? 0) === 0)
         this.#lose(held);
     }

@@ -1,6 +1,6 @@
 /**
- * The jobs that a program gives to `add()` and `addBatch()`. All are checked and encoded at the
- * call, so a wrong one adds nothing.
+ * Validates and encodes the jobs passed to `add()` and `addBatch()`. This happens before anything
+ * is sent, so if one job is invalid, none is added.
  */
 import { hasRules, ruleNames } from "../../../common/api/job-options.js";
 import { keyConditionsMax } from "../../../common/api/keys.js";

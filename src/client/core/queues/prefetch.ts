@@ -1,9 +1,9 @@
 /**
  * Decides how many jobs a worker asks for, from how its handlers have behaved.
  *
- * Quick handlers would mostly wait for calls, so the worker takes some jobs ahead for them.
- * Handlers that block the event loop add up if they start together, and meanwhile no lease is
- * renewed. So a worker starts with one job, and takes larger batches only while they don't block.
+ * Quick handlers would mostly wait for calls, so the worker prefetches some jobs for them. Handlers
+ * that block the event loop add up if they start together, and meanwhile no lease is renewed. So a
+ * worker starts with one job, and takes larger batches only while they don't block.
  */
 import type { Taken } from "../../../common/api/queues.js";
 import { queueRanges } from "../../../common/api/queues.js";
@@ -12,34 +12,38 @@ import { queueRanges } from "../../../common/api/queues.js";
 const quickMs = 5;
 /** After this many quick handlers in a row, the next job is unlikely to keep another waiting. */
 const quickRunMin = 20;
-/** The most jobs that are taken ahead for each free slot. */
+/** The most jobs that are prefetched for each free slot. */
 const aheadPerSlot = 4;
 /** A batch may be this many times as large as one that didn't block. */
 const growth = 4;
-/** How long the handlers of a batch may block. The least is above the wait for a slot. */
+/** How long the handlers of a batch may block. The minimum exceeds the wait for a slot. */
 const blocking = { leaseShare: 1 / 10, leastMs: 50, mostMs: 250 };
 
-/** How long the handlers of one batch may keep the event loop from turning. */
+/** How long the handlers of one batch may block the event loop. */
 export function blockMsMax(leaseMs: number): number {
   return Math.min(blocking.mostMs, Math.max(blocking.leastMs, leaseMs * blocking.leaseShare));
 }
 
 export class Prefetch {
-  /** True if a job has failed since the last answer, and no job taken ahead may pass its retry. */
+  /**
+   * True if a job has failed since the last answer, and no prefetched job may overtake its retry.
+   */
   hasRetry = false;
   /** First attempts that were quick since the last answer. A later one may kill its process. */
   #quickCount = 0;
   /** Handlers that were quick since the last slow one. */
   #quickRun = 0;
   #batchMax = 1;
-  /** True if the queue limits all workers. Jobs that were taken ahead would use up its limits. */
+  /** True if the queue limits all workers. Prefetched jobs would use up its limits. */
   #isLimited = false;
 
   /** How many jobs to ask for, with this many free slots. */
-  wanted(room: number): number {
+  wanted(freeSlots: number): number {
     const ahead =
-      this.#isLimited || this.hasRetry ? 0 : Math.min(2 * this.#quickCount, aheadPerSlot * room);
-    return Math.min(room + ahead, this.#batchMax, queueRanges.max.maximum);
+      this.#isLimited || this.hasRetry
+        ? 0
+        : Math.min(2 * this.#quickCount, aheadPerSlot * freeSlots);
+    return Math.min(freeSlots + ahead, this.#batchMax, queueRanges.max.maximum);
   }
 
   /** An answer has arrived. */
@@ -63,7 +67,7 @@ export class Prefetch {
     return false;
   }
 
-  /** @param overrun The time until the event loop turned, as a multiple of `blockMsMax`. */
+  /** @param overrun How long the event loop was blocked, as a multiple of `blockMsMax`. */
   started({ count, overrun }: { readonly count: number; readonly overrun: number }): void {
     this.#batchMax =
       overrun < 1

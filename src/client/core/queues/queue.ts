@@ -1,5 +1,6 @@
 /**
- * A work queue of a log, as both clients offer it.
+ * Implements `Queue`, the job queue API of both clients: adds jobs, starts workers, and inspects
+ * and manages the jobs of a log.
  *
  * Invariant: the queue's id is found on first use and never changes. So nothing that was meant for
  * a deleted queue reaches a later one with the same name.
@@ -98,7 +99,7 @@ type State = JobSelection["state"];
 
 const thirdArgument =
   "add() ignores its third argument. Unlike in BullMQ, a job has no name: call add(data, options).";
-const createdByLook =
+const createdByInspection =
   "The queue didn't exist, so a call that only inspects or manages it has created it. " +
   "Retention by age won't delete its unfinished jobs, so delete the queue if you don't need " +
   "it. Pass create: false to queue() to prevent this, or create: true to allow it.";
@@ -121,12 +122,12 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   readonly #context: Context;
   readonly #records: JobRecords;
   readonly #jobs: JobLog;
-  readonly #adder: JobProducer;
+  readonly #producer: JobProducer;
   readonly #results: Results | undefined;
   readonly #options: QueueOptions;
   #id: number | undefined;
-  /** True once the queue exists, and has had its chance to take the options. */
-  #isPlaced = false;
+  /** True once the queue exists, and the options were applied if they could be. */
+  #isEnsured = false;
   #hasSeenPriority = false;
   #hasWorker = false;
   /** True once a call has shown that the program wants the queue to exist. */
@@ -161,7 +162,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       prepare: async (jobs, limits) => this.#prepare(jobs, limits),
     };
     jobProducerParts.set(this, parts);
-    this.#adder = new JobProducer(parts);
+    this.#producer = new JobProducer(parts);
   }
 
   /** The settings, with the name of the log of events. @throws ProglogError `invalid-request` */
@@ -200,7 +201,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   async add(data: Data, options: AddOptions = {}): Promise<AddedJob> {
     if (arguments.length > 2) this.#warn(thirdArgument);
     this.#isWanted = true;
-    const [added] = await this.#adder.add(() => [checkJob(this.#jobs, data, options)], options);
+    const [added] = await this.#producer.add(() => [checkJob(this.#jobs, data, options)], options);
     return present(added, "each job has an answer");
   }
 
@@ -215,16 +216,16 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
    */
   async addBatch(jobs: readonly NewJob<Data>[], options: AddOptions = {}): Promise<AddedJob[]> {
     this.#isWanted = true;
-    return this.#adder.add(() => checkJobs(this.#jobs, jobs, options), options);
+    return this.#producer.add(() => checkJobs(this.#jobs, jobs, options), options);
   }
 
   #isReady({ needs }: CheckedJob): boolean {
     if (needs === "priorities" && this.#stored?.priorities !== true) return false;
-    return this.#isPlaced && (needs === "queue" || this.#log.calls.hasJobOptions);
+    return this.#isEnsured && (needs === "queue" || this.#log.calls.hasJobOptions);
   }
 
   async #prepare(jobs: readonly CheckedJob[], limits: Deadline): Promise<void> {
-    const isFirst = !this.#isPlaced;
+    const isFirst = !this.#isEnsured;
     this.#isWanted = true;
     if (isFirst || !jobs.every((job) => this.#isReady(job))) {
       // A program may make a new queue object for each job.
@@ -233,7 +234,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       const question = JSON.stringify([this.name, this.#id, isFirst, options, needs]);
       const ask = async (one: Deadline): Promise<QueueStatus> => this.#lookUp(jobs, one);
       this.#noted(await this.#log.lookups.share(question, limits, ask));
-      this.#isPlaced = true;
+      this.#isEnsured = true;
     }
     const unused = isFirst && !this.#hasWorker ? this.#unusedOptions() : undefined;
     if (unused !== undefined) this.#log.warn(unused);
@@ -247,7 +248,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
 
   async #lookUp(jobs: readonly CheckedJob[], limits: Deadline): Promise<QueueStatus> {
     await this.#log.findForAppend(limits);
-    await this.#place(limits);
+    await this.#findOrCreate(limits);
     if (jobs.some(({ needs }) => needs !== "queue"))
       await this.#log.calls.requireJobOptions(this.#log.name, limits);
     // Somebody may have changed the setting.
@@ -276,19 +277,19 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     if (typeof handler !== "function") throw invalid("The handler must be a function.");
     this.#hasWorker = this.#isWanted = true;
     const place = async (limits: Deadline): Promise<InQueue> => {
-      const found = await this.#place(limits);
+      const found = await this.#findOrCreate(limits);
       if (options.backoff !== undefined) await this.#log.calls.requireJobOptions(found.log, limits);
       // Somebody else may have given the queue the log of its results for its events.
       this.#named({ events: this.#stored?.events });
       if (this.#results !== undefined) await this.#results.prepareWorker(limits);
-      this.#tellUnusedOptions(options);
+      this.#reportUnusedOptions(options);
       return found;
     };
     const onFailure = (error: unknown): void => this.#log.note(error);
     const warn = (message: string): void => this.#warn(message);
     const parts = { calls: this.#log.calls, records: this.#records, place, onFailure, warn };
     const store: WorkerParts["store"] = (...result) => {
-      if (this.#results === undefined) this.#tellDroppedValue();
+      if (this.#results === undefined) this.#warnOfDroppedValue();
       return this.#results?.store(...result);
     };
     const mayFreeUrgent = ({ key }: PlainRecord, isRetried = false): boolean =>
@@ -296,7 +297,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       (isRetried || (key !== undefined && this.#stored.order === "key"));
     const { attendHandler } = this.#log.calls.parts;
     const run = (job: RunningJob<Item>): unknown => {
-      this.#tellUnusedPriority(job);
+      this.#warnOfUnusedPriority(job);
       return attendHandler === undefined ? handler(job) : attendHandler(() => handler(job));
     };
     // A queue that starts at the end would miss what this client appends until the queue exists.
@@ -310,7 +311,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   }
 
   /** Many handlers return something by chance, so only a queue that has results gets a warning. */
-  #tellDroppedValue(): void {
+  #warnOfDroppedValue(): void {
     if (queuesWithResults.get(this.#log)?.has(this.name) !== true) return;
     const worker = `A worker of the queue ${JSON.stringify(this.name)}`;
     this.#warn(
@@ -319,7 +320,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     );
   }
 
-  #tellUnusedPriority({ headers }: PlainRecord): void {
+  #warnOfUnusedPriority({ headers }: PlainRecord): void {
     if (this.#hasSeenPriority || (headers?.[ruleHeaders.priority] ?? "normal") === "normal") return;
     if (this.#stored?.priorities === true) return;
     this.#hasSeenPriority = true;
@@ -335,7 +336,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     this.#log.calls.within({}, tell).catch(() => undefined);
   }
 
-  #tellUnusedOptions(options: WorkOptions<never>): void {
+  #reportUnusedOptions(options: WorkOptions<never>): void {
     const detail = this.#unusedOptions();
     if (detail === undefined) return;
     report<never>(
@@ -345,9 +346,12 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     );
   }
 
-  /** A program that changes its options would otherwise run with the old ones and never know. */
+  /**
+   * Describes the options that differ from the stored settings. A program that changes its options
+   * would otherwise run with the old ones and never know.
+   */
   #unusedOptions(): string | undefined {
-    // A queue is meant to be paused and resumed while its programs stay the same.
+    // Ignore `paused`, because queues are paused and resumed without changing their programs.
     const differences = queueSettingNames.flatMap((name) => {
       const [given, stored] = [this.#named(this.#options)[name], this.#stored?.[name]];
       const isUsed = name === "paused" || given === undefined || given === stored;
@@ -371,8 +375,11 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     return `${JSON.stringify(this.name)} of the log ${this.#log.name}`;
   }
 
-  /** A renamed queue is a new one, and starts at the log's first record. */
-  #tellRepeatedJobs(): void {
+  /**
+   * Warns if a new queue reruns another's jobs. A renamed queue is new, and starts at the log's
+   * first record.
+   */
+  #warnOfRepeatedJobs(): void {
     const tell = async (limits: Deadline): Promise<void> => {
       const queues = await queuesOf(this.#log.calls, limits, this.#log);
       const other = queues.find(({ name, done, dead }) => name !== this.name && done + dead > 0);
@@ -391,7 +398,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   async status(options: CallOptions = {}): Promise<QueueStatus> {
     const { calls } = this.#log;
     const find = async (limits: Deadline): Promise<QueueStatus> =>
-      this.#noted(await calls.ask("findQueue", await this.#place(limits), limits));
+      this.#noted(await calls.ask("findQueue", await this.#findOrCreate(limits), limits));
     return this.#log.run(options, [], find, this.#context);
   }
 
@@ -461,7 +468,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       if (typeof waitMs !== "number" || !(waitMs >= 0)) {
         throw invalid("Option waitMs must be a non-negative number.");
       }
-      const place = await this.#place(limits);
+      const place = await this.#findOrCreate(limits);
       const wait = async (offset: number): Promise<JobStatus> =>
         waitForJob(calls, { ...place, offset, waitMs, waiter: processOf(this.#records) }, limits);
       if (typeof name === "number") return wait(name);
@@ -469,7 +476,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       return job === undefined || waitMs === 0 ? job : wait(job.offset);
     };
     const status = await this.#log.run(options, ["waitMs"], find, this.#ofJob(name));
-    // Older servers tell no outcome.
+    // Older servers don't report an outcome.
     const known = status?.state === "finished" && { outcome: status.outcome ?? "unknown" };
     return status && { ...status, ...known, ...jobErrorOf(status.error) };
   }
@@ -520,7 +527,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     } catch (cause) {
       const error = errorIn(cause, this.#ofJob(offset), limits);
       if (!hasCode(error, "offset-trimmed")) throw error;
-      await this.#log.run(limits, [], async (one) => this.#place(one), this.#context);
+      await this.#log.run(limits, [], async (one) => this.#findOrCreate(one), this.#context);
       const record = (await results.find(offset, job, limits)) as Stored | undefined;
       if (record === undefined) throw error;
       return { offset, state: "finished", outcome: "done", attempt: 0, error: null, record };
@@ -542,7 +549,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     checkOffset(offset);
     const { calls } = this.#log;
     const list = async (limits: Deadline): Promise<JobEvent[]> => {
-      const job = { ...(await this.#place(limits)), offset };
+      const job = { ...(await this.#findOrCreate(limits)), offset };
       const all: JobEvent[] = [];
       let from: number | undefined;
       do {
@@ -569,7 +576,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     while (left > 0) {
       const range = { before, limit: Math.min(left, 100) };
       const ask = async (limits: Deadline) =>
-        calls.ask("listFinished", { ...(await this.#place(limits)), ...range }, limits);
+        calls.ask("listFinished", { ...(await this.#findOrCreate(limits)), ...range }, limits);
       const { jobs, next } = await this.#log.run(options, ["before", "limit"], ask, this.#context);
       for (const { record, outcome } of jobs) yield this.#listed(record, { outcome });
       if (next === null) return;
@@ -656,7 +663,11 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     while (next !== null) {
       const from: number = next;
       const ask = async (limits: Deadline) =>
-        calls.ask("listJobs", { ...(await this.#place(limits)), ...selection, from }, limits);
+        calls.ask(
+          "listJobs",
+          { ...(await this.#findOrCreate(limits)), ...selection, from },
+          limits,
+        );
       const page = await this.#log.run(filter, ["offsets", "key", ...more], ask, this.#context);
       for (const { record, attempt, atMs, error, worker, priority, progress } of page.jobs) {
         yield this.#listed(record, {
@@ -678,7 +689,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       // `itemOf` made this item, and only its transport knows the type.
       this.#records.addData?.(job as never);
     } catch {
-      // A job whose value doesn't fit is dead for that reason, and must still be listed.
+      // A job with an invalid value is dead for that reason, and must still be listed.
     }
     return job as Listed<Item> & Fields;
   }
@@ -702,7 +713,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     step: (place: InQueue, limits: Deadline) => Promise<T>,
   ): Promise<T> {
     const steps = async (one: Deadline): Promise<T> =>
-      step(await beforeChange(this.#place(one)), one);
+      step(await beforeChange(this.#findOrCreate(one)), one);
     return this.#log.change(options, names, steps, this.#context);
   }
 
@@ -722,21 +733,22 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   }
 
   /** Like `#find`, but it asks only once, and creates the queue if it doesn't exist. */
-  async #place(limits: Deadline): Promise<InQueue> {
+  async #findOrCreate(limits: Deadline): Promise<InQueue> {
     const logId = await this.#log.find(limits, "linearizable", "loop");
     const named = { log: this.#log.name, logId, name: this.name };
-    if (this.#isPlaced) return { ...named, id: this.#id };
+    if (this.#isEnsured) return { ...named, id: this.#id };
     const { from, create = true, ...settings } = this.#options;
     const put = async (id?: number): Promise<void> => {
       const stored = await this.#storable(settings, limits);
       const request = { ...named, id, settings: stored, from, ifNew: true };
       const { queue, isNew } = await this.#log.calls.ask("putQueue", request, limits);
-      if (isNew && !this.#isWanted && this.#options.create !== true) this.#warn(createdByLook);
-      if (isNew && from === undefined && queue.waiting > 0) this.#tellRepeatedJobs();
+      if (isNew && !this.#isWanted && this.#options.create !== true)
+        this.#warn(createdByInspection);
+      if (isNew && from === undefined && queue.waiting > 0) this.#warnOfRepeatedJobs();
       this.#noted(queue);
     };
     const wasFound = this.#id !== undefined;
-    // Looking at a queue that exists doesn't need the right to create it, or to give it options.
+    // Look it up first, because that needs no permission to create or configure the queue.
     await this.#find(limits).catch(async (error: unknown) => {
       if (!create || wasFound || !hasCode(error, "unknown-queue")) throw error;
       await put();
@@ -747,7 +759,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
         if (!hasCode(error, "permission-denied") && !hasCode(error, "unauthenticated")) throw error;
       });
     }
-    this.#isPlaced = true;
+    this.#isEnsured = true;
     return { ...named, id: this.#id };
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Stores what handlers return in another log, and finds it there.
+ * Stores the return values of job handlers in a results log, and looks them up there.
  *
  * Invariant: a result is appended in the commit that finishes its job, so a job has at most one.
  */
@@ -33,7 +33,7 @@ export interface ResultLog<Result = unknown, Stored = unknown> {
   read(offset: number): Promise<Stored>;
 }
 
-/** `unsure`: this way of looking can't tell whether the job has a result. */
+/** `unsure`: this lookup method can't tell whether the job has a result. */
 type Found = PlainRecord | "unsure" | undefined;
 
 /** The pause before a result is sent again, after the client has given up on it. */
@@ -78,7 +78,7 @@ export class Results {
       const detail = `Option results needs the setting keys: true in the log ${lookup.name}.`;
       if (hasCode(cause, "keys-not-kept"))
         throw new ProglogError("keys-not-kept", detail, { cause });
-      // A worker needn't have the right to read its results.
+      // A worker needn't have permission to read its results.
       if (!hasCode(cause, "permission-denied")) throw cause;
     }
     this.#isPrepared = true;
@@ -93,7 +93,7 @@ export class Results {
     });
   }
 
-  /** Like `#prepare`. A worker's `unknown-log` would be taken for the log of its jobs. */
+  /** Like `#prepare`, but replaces `unknown-log`, which would seem to be about the jobs' log. */
   async prepareWorker(limits: Deadline): Promise<void> {
     await this.#prepare(limits).catch((error: unknown) => {
       if (!hasCode(error, "unknown-log")) throw error;
@@ -107,7 +107,7 @@ export class Results {
    *
    * @throws what fails the attempt, unless the job's signal has aborted.
    */
-  async store(held: HeldJob<AnyJob>, data: unknown, troubles: StoreErrorHandlers): Promise<void> {
+  async store(held: HeldJob<AnyJob>, data: unknown, handlers: StoreErrorHandlers): Promise<void> {
     const { lookup, records } = this.#log;
     const { job } = held;
     if (held.hasAppended || held.outcome === "done") {
@@ -130,8 +130,8 @@ export class Results {
         if (error.outcome === "applied" || (!isFirst && error.code === "job-finished")) return;
         if (error.code === "record-too-large") throw unstorable(error);
         if (ownFaults.includes(error.code)) throw error;
-        if (!isTransient(error)) troubles.onFatal(this.#named(error));
-        else if (isFirst) troubles.onError(this.#named(error));
+        if (!isTransient(error)) handlers.onFatal(this.#named(error));
+        else if (isFirst) handlers.onError(this.#named(error));
       }
       // A fatal error has aborted the signal.
       await sleep(lookup.calls.parts.clock, againMs, held.signal);
@@ -172,7 +172,7 @@ export class Results {
   }
 
   async #findByKey(job: PlainRecord, options: CallOptions): Promise<PlainRecord | undefined> {
-    // The result of a job without a key has a key to itself.
+    // If a job has no key, its result has a unique one, so reading that key comes first.
     const first = await (job.key === undefined
       ? this.#readKey(job, options)
       : this.#search(job, options));
@@ -263,10 +263,12 @@ export async function checkSameJob(
   job: PlainRecord & Markable,
   options: CallOptions,
 ): Promise<void> {
-  await checkFingerprint(markOf(job), async (offset) => markOf(await log.read(offset, options)));
+  await checkFingerprint(fingerprintOf(job), async (offset) =>
+    fingerprintOf(await log.read(offset, options)),
+  );
 }
 
-function markOf(record: PlainRecord & Markable): Fingerprint {
+function fingerprintOf(record: PlainRecord & Markable): Fingerprint {
   const { offset, timestampMs = 0 } = record;
   return {
     offset,

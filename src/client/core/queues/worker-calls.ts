@@ -15,13 +15,13 @@ export interface WorkerContext {
   readonly calls: Calls;
   /** Aborts when the worker has ended. */
   readonly signal: AbortSignal;
-  /** Hears once of a call that has failed for the client's `readTimeoutMs`. */
+  /** Called once if a call has kept failing for the client's `readTimeoutMs`. */
   readonly onError: (error: unknown) => void;
 }
 
 /** An election ends within the first tries, because nodes hold each of them back for a while. */
 const pauses = { earlyMs: 40, earlyTries: 20, lateMs: 200 };
-/** How long a node may be silent: a share of the lease. It doubles each time it passes. */
+/** The response timeout, as a share of the lease. It doubles each time it expires. */
 const silence = { share: 1 / 5, leastMs: 1000, mostMs: 10_000 };
 
 /** True if a later try may succeed. */

@@ -80,7 +80,7 @@ export interface RunningWorker extends Required<QueueWorker> {
   set(options: { readonly concurrency: number }): void;
 }
 
-/** How the records of a log reach a program. */
+/** Converts a log's records into the objects that a program receives. */
 export interface JobRecords {
   /** The default name of a worker, and the first part of a reader's name in a claim. */
   readonly reader: string;
@@ -95,7 +95,7 @@ export function processOf({ reader }: JobRecords): string {
   return reader.slice(-160);
 }
 
-/** How a worker hears that a result can't be stored, although its job isn't to blame. */
+/** Callbacks for when a result can't be stored, through no fault of its job. */
 export interface StoreErrorHandlers {
   /** The result is sent again. */
   readonly onError: (error: unknown) => void;
@@ -109,17 +109,17 @@ export interface WorkerParts {
   readonly records: JobRecords;
   /** Finds the queue, or creates it. */
   readonly place: (limits: Deadline) => Promise<InQueue>;
-  /** Only if the queue would miss earlier records: as in `LogLookup`. */
+  /** `LogLookup.holdAppends`. Set only if the new queue would miss earlier records. */
   readonly holdAppends?: (() => () => void) | undefined;
   /** Gets what a handler has returned, unless that is undefined. An error fails the attempt. */
   readonly store: (
     held: HeldJob<AnyJob>,
     value: unknown,
-    troubles: StoreErrorHandlers,
+    handlers: StoreErrorHandlers,
   ) => Promise<void> | undefined;
   /** True if the job holds up its key or is retried, in a queue with priorities. */
   readonly mayFreeUrgent: (job: AnyJob, isRetried?: boolean) => boolean;
-  /** Hears first of an error of the queue that ends the worker. */
+  /** Called before `onError` with a queue error that ends the worker. */
   readonly onFailure: (error: unknown) => void;
   /** Prints each message once. */
   readonly warn: (message: string) => void;
@@ -131,7 +131,7 @@ const times = {
   hurryMs: 400,
   /** A busy worker usually has a free slot again within this time, and saves a call. */
   busyMs: 50,
-  /** How long jobs that were taken ahead may wait for a slot. */
+  /** How long prefetched jobs may wait for a slot. */
   aheadMs: 25,
   /** The pause after the queue couldn't be found. */
   againMs: 200,
@@ -161,7 +161,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   readonly #clock: Clock;
   readonly #handler: (job: Job) => unknown;
   readonly #options: WorkOptions<Job>;
-  readonly #pace = new Prefetch();
+  readonly #prefetch = new Prefetch();
   readonly #ended = new CallAbort();
   readonly #timers: Timer[] = [];
   readonly #releaseAppends: (() => void) | undefined;
@@ -186,12 +186,12 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     this.#concurrency = options.concurrency ?? 1;
     const open = parts.calls.begin();
     const forget = signal && onAbort(signal, () => void this.close());
-    onAbort(open.signal, () => this.#hurry());
+    onAbort(open.signal, () => this.#closeNow());
     this.#releaseAppends = parts.holdAppends?.();
     this.closed = this.#live(open).finally(forget);
     this.ready = new Promise((resolve, reject) => {
       this.#resolveReady = resolve;
-      // This also handles the error of `closed`, which `onError` has heard.
+      // This also handles the error of `closed`, which `onError` has received.
       this.closed.then(() => reject(closingReason()), reject);
     });
     this.ready.catch(() => undefined);
@@ -230,11 +230,11 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
       const batch = await this.#fetch(joined);
       if (batch === undefined || batch.jobs.length === 0) continue;
       await this.#run(joined, batch);
-      await this.#untilRoom();
+      await this.#untilFreeSlot();
     }
   }
 
-  /** Finds or creates the queue, however long the cluster is away. */
+  /** Finds or creates the queue, and retries for as long as the cluster is unavailable. */
   async #findQueue(): Promise<InQueue> {
     const { clock, readTimeoutMs } = this.#parts.calls.parts;
     const { signal } = this.#ended;
@@ -254,10 +254,10 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   #join(queue: InQueue): Joined<Job> {
     const { calls, records } = this.#parts;
     const { name = records.reader, timeoutMs, backoff } = this.#options;
-    const line = { calls, signal: this.#ended.signal, onError: this.#report };
+    const workerContext = { calls, signal: this.#ended.signal, onError: this.#report };
     const leases = new Leases<Job>(
       {
-        ...line,
+        ...workerContext,
         warn: this.#parts.warn,
         onFatal: (error) => this.#fail(error),
         onSettled: () => this.#wake?.(),
@@ -266,13 +266,16 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
       // The id tells the leader which workers share a process, whatever their names.
       { ...queue, worker: `${calls.parts.random.uuid()}@${processOf(records)}` },
     );
-    const troubles = { onError: this.#report, onFatal: (error: Error) => this.#resign(error) };
+    const handlers = {
+      onError: this.#report,
+      onFatal: (error: Error) => this.#failGracefully(error),
+    };
     const attempts: Attempts<Job> = new Attempts({
       clock: this.#clock,
       leases,
-      pace: this.#pace,
+      pace: this.#prefetch,
       handler: this.#handler,
-      store: (held, value) => this.#parts.store(held, value, troubles),
+      store: (held, value) => this.#parts.store(held, value, handlers),
       mayFreeUrgent: this.#parts.mayFreeUrgent,
       addData: records.addData,
       timeoutMs,
@@ -280,24 +283,29 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
       onError: this.#report,
       onEnd: () => this.#changed(),
     });
-    return (this.#joined = { leases, attempts, taker: new JobFetcher(line, leases, name) });
+    return (this.#joined = {
+      leases,
+      attempts,
+      taker: new JobFetcher(workerContext, leases, name),
+    });
   }
 
-  /** A worker without room asks too, for no jobs, because a new leader waits to hear from it. */
+  /** Fetches jobs. A full worker asks for 0 jobs, because a new leader waits to hear from it. */
   async #fetch({ taker }: Joined<Job>): Promise<Batch | undefined> {
     if (this.#unfollow === undefined) this.#follow();
-    const room = this.#room;
-    const max = this.#pace.wanted(room);
+    const freeSlots = this.#freeSlots;
+    const max = this.#prefetch.wanted(freeSlots);
     // Jobs that the worker has to give back would still count towards the queue's `startsMax`.
-    const isOutdated = (): boolean => (room === 0 ? this.#room > 0 : this.#room < room);
+    const isOutdated = (): boolean =>
+      freeSlots === 0 ? this.#freeSlots > 0 : this.#freeSlots < freeSlots;
     const batch = await taker.next(max, (call) => this.#unless(call, isOutdated));
     if (batch === undefined) return undefined;
-    this.#pace.answered(batch);
+    this.#prefetch.answered(batch);
     this.#resolveReady?.();
     return batch;
   }
 
-  /** Starts the handlers of a batch, and learns how long they keep the event loop from turning. */
+  /** Starts the handlers of a batch, and measures how long they block the event loop. */
   async #run(joined: Joined<Job>, batch: Batch): Promise<void> {
     const clock = this.#clock;
     const { leases } = joined;
@@ -307,7 +315,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     // Quick handlers end in this turn, so the next call can fill their slots too.
     await nextTurn(clock);
     const overrun = (clock.now() - startMs) / limitMs;
-    this.#pace.started({ count, overrun });
+    this.#prefetch.started({ count, overrun });
     // The next handler may block too, and no answer could be read meanwhile.
     if (overrun >= 1) await Promise.race([leases.renew(), sleep(clock, limitMs)]);
   }
@@ -320,17 +328,17 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   ): Promise<number> {
     const clock = this.#clock;
     const aheadUntilMs = clock.now() + times.aheadMs;
-    const hasRoom = (): boolean => this.#state !== "working" || this.#room > 0;
+    const hasFreeSlot = (): boolean => this.#state !== "working" || this.#freeSlots > 0;
     let late: Promise<void> | undefined;
     let count = 0;
     for (const { record, attempt, lease } of batch.jobs) {
-      if (!hasRoom()) {
-        await this.#unless((late ??= sleep(clock, times.aheadMs)), hasRoom);
-        if (clock.now() >= aheadUntilMs || this.#pace.hasRetry) break;
+      if (!hasFreeSlot()) {
+        await this.#unless((late ??= sleep(clock, times.aheadMs)), hasFreeSlot);
+        if (clock.now() >= aheadUntilMs || this.#prefetch.hasRetry) break;
       }
       // An earlier handler may have closed the worker, or blocked the event loop.
       const nowMs = clock.now();
-      if (this.#room <= 0 || nowMs >= lastMs) break;
+      if (this.#freeSlots <= 0 || nowMs >= lastMs) break;
       const held = new HeldJob<Job>(leases, this.#parts.records.itemOf(record), attempt, lease);
       leases.add(held, batch.untilMs);
       void attempts.run(held, nowMs);
@@ -339,13 +347,13 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     return count;
   }
 
-  async #untilRoom(): Promise<void> {
-    if (this.#room > 0) return;
-    await this.#unless(sleep(this.#clock, times.busyMs), () => this.#room > 0);
+  async #untilFreeSlot(): Promise<void> {
+    if (this.#freeSlots > 0) return;
+    await this.#unless(sleep(this.#clock, times.busyMs), () => this.#freeSlots > 0);
   }
 
   /** How many jobs the worker can start now. */
-  get #room(): number {
+  get #freeSlots(): number {
     if (this.#state !== "working" || this.#joined === undefined) return 0;
     const { attempts, leases } = this.#joined;
     return Math.min(
@@ -364,7 +372,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     });
   }
 
-  // The start and the end
+  // Startup and shutdown
 
   async #live(open: OpenCall): Promise<void> {
     const { signal } = this.#ended;
@@ -397,15 +405,17 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     this.#wake?.();
   }
 
-  /** The client closes. */
-  #hurry(): void {
+  /** Shuts down without a grace period, because the client is closing. */
+  #closeNow(): void {
     this.#parts.calls.leaving.push(this.close());
     this.#joined?.attempts.abandon(closingReason());
     this.#after(times.hurryMs, () => this.#ended.abort());
   }
 
-  /** Like `#fail`, if the queue still answers. The jobs are given back, which costs no attempt. */
-  #resign(error: Error): void {
+  /**
+   * Like `#fail`, but the queue still answers, so the jobs are released without using an attempt.
+   */
+  #failGracefully(error: Error): void {
     if (this.#failure !== undefined) return;
     this.#failure = { error };
     void this.close();
@@ -434,7 +444,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     report(this.#parts.context, this.#options, error, job);
   };
 
-  /** In a test's cluster, time moves for the next job as it does for the next record of a loop. */
+  /** Lets a test cluster's clock advance while the worker waits for a job, as for a consumer. */
   #follow(): void {
     this.#unfollow?.();
     if (this.#ended.signal.aborted) return;

@@ -1,6 +1,7 @@
 /**
- * A client's transactions that have had a conflict, by the keys that they update. The one whose
- * turn it is finds the guests for its commit here (commit-group.ts).
+ * Indexes a client's transactions that have had a conflict, by the keys that they update. The
+ * transaction that commits next (the "host") finds others here to share its commit (its "guests";
+ * see commit-group.ts).
  */
 import type { Clock } from "../../../common/clock.js";
 import { restoreMsMin } from "../consumers/bookmark.js";
@@ -25,7 +26,7 @@ export class Contender<Invitation> {
   invite: ((invitation: Invitation) => void) | undefined;
   readonly #clock: Clock;
   readonly #options: KeyReadOptions;
-  /** They stay for the next host if this one writes nothing. */
+  /** Prefetched reads. They are kept for the next host if the current one writes nothing. */
   #prefetched: { readonly reads: GuestReads; readonly untilMs: number } | undefined;
   /** Runs one task at a time in the caller's async context, which a schema may use. */
   #asCaller: (task: () => void) => void = () => undefined;
@@ -49,7 +50,7 @@ export class Contender<Invitation> {
     return this.#clock.now() < untilMs ? reads : undefined;
   }
 
-  /** Starts the reads that it needs behind a host that writes these keys. */
+  /** Prefetches the reads that it needs as the guest of a host that writes these keys. */
   prefetch(written: readonly string[]): Promise<void> | undefined {
     const calls = remoteCalls(this.calls, written);
     if (this.#fresh !== undefined || calls.length === 0) return undefined;
@@ -71,7 +72,7 @@ export class Contender<Invitation> {
 }
 
 export class Contenders<Invitation> {
-  /** In the order of their conflicts. */
+  /** The contenders for each key, in the order of their conflicts. */
   readonly #byKey = new Map<string, Set<Contender<Invitation>>>();
 
   /** Sets the keys of a contender. Without any, it's forgotten. */
@@ -86,7 +87,10 @@ export class Contenders<Invitation> {
       this.#byKey.set(id, (this.#byKey.get(id) ?? new Set()).add(contender));
   }
 
-  /** Those that wait for any of these keys, and would overtake nobody at their other keys. */
+  /**
+   * Returns the contenders that wait for any of these keys, and wouldn't overtake another at their
+   * other keys.
+   */
   guestsAt(ids: readonly string[]): Contender<Invitation>[] {
     const behind = new Set<Contender<Invitation>>();
     for (const id of ids) {

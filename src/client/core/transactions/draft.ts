@@ -129,7 +129,7 @@ export class Draft<Records> {
   }
 
   async #read(log: Keyed, key: string, method: ReadMethod, options: unknown): Promise<unknown> {
-    const place = this.#placeOf(log, key);
+    const place = this.#handleOf(log, key);
     this.#partFor(place.lookup);
     if (options !== undefined) {
       const remedy = "The transaction's own timeoutMs and signal apply to its reads.";
@@ -148,7 +148,7 @@ export class Draft<Records> {
     }
   }
 
-  #placeOf(log: Keyed, key: string): KeyHandle {
+  #handleOf(log: Keyed, key: string): KeyHandle {
     try {
       const { log: lookup, keyLock, transport } = this.#partsOf(log);
       const stream = log.stream(key) as KeyHandle["stream"];

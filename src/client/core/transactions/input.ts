@@ -29,13 +29,13 @@ export class Input {
    */
   readonly #earlier = new Map<OpenAppends, Gate | undefined>();
   /** The earlier calls with the same job in `after`. Only one of them may succeed. */
-  readonly #rivals: readonly Promise<unknown>[];
+  readonly #sameJobCalls: readonly Promise<unknown>[];
 
   constructor(calls: Calls, after: object, step: Promise<AfterStep>) {
     this.step = step;
     this.#calls = calls;
     this.#held = heldJobOf(after);
-    this.#rivals = [...(this.#held?.appends ?? [])];
+    this.#sameJobCalls = [...(this.#held?.appends ?? [])];
     for (const appends of calls.openAppends) this.#earlier.set(appends, appends.gate());
     // Ignore rejections here. A failed gate matters only if the transaction uses the gate's log,
     // and `prepare` awaits those gates.
@@ -49,7 +49,7 @@ export class Input {
     // Wait for earlier calls that have the same job in `after`, because only one may succeed. The
     // client has to enforce this: the calls use the same lease, so the leader can tell them apart
     // only if both append records.
-    await Promise.allSettled(this.#rivals);
+    await Promise.allSettled(this.#sameJobCalls);
     // This sends nothing. It only throws if the worker no longer holds the job.
     await this.#held?.append(0, this.#calls, async () => undefined);
   }

@@ -18,8 +18,8 @@ export class LostUpdateCheck {
   readonly #keys = new Map<string, KeyUse>();
 
   /** Notes the start of a read. @returns The function to call at its end. */
-  read(place: KeyHandle, method: ReadMethod): () => void {
-    const id = idOf(place);
+  read(handle: KeyHandle, method: ReadMethod): () => void {
+    const id = idOf(handle);
     const use = this.#keys.get(id) ?? { last: 0, read: 0, hasOverlap: false, isJustWritten: false };
     this.#keys.set(id, use);
     use.hasOverlap ||= use[method] > 0;
@@ -28,15 +28,15 @@ export class LostUpdateCheck {
     return () => void (use[method] -= 1);
   }
 
-  write(place: Pick<KeyHandle, "lookup" | "key">): void {
-    const use = this.#keys.get(idOf(place));
+  write(handle: Pick<KeyHandle, "lookup" | "key">): void {
+    const use = this.#keys.get(idOf(handle));
     if (use?.hasOverlap !== true) return;
     if (use.isJustWritten) {
       const message =
         "A transaction has read a key twice at the same time, and then written it twice. The " +
         "second write doesn't see the first, so an update may be lost. Update keys one after the " +
         "other, not with Promise.all().";
-      warnOnce(place.lookup.calls, messageIn(message, place.lookup.context), "lost update");
+      warnOnce(handle.lookup.calls, messageIn(message, handle.lookup.context), "lost update");
     }
     use.isJustWritten = true;
   }

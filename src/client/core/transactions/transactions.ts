@@ -259,7 +259,7 @@ class TransactionCall<Records extends Sized> {
       await draft.checkHandles(limits);
       return "error" in result ? [] : draft.toParts(limits);
     };
-    // An error may come from writes that never commit. A run of its own meets a real one again.
+    // Ignore errors, which may be due to uncommitted writes. A real one recurs in a separate run.
     const parts = await this.#wait(prepare().catch(() => undefined));
     const member = parts && { contender, draft, parts, signal, timeoutMs: this.#commitMs };
     answer(member);

@@ -1,9 +1,9 @@
 /**
- * Lets the loops, streams and tables of a typed log go on after a value that doesn't fit, and tells
- * its consumers of erasures.
+ * Implements `onInvalid` and `onErased`. The consumers, streams and tables of a typed log can
+ * continue after an invalid value, and its consumers are notified of erasures.
  *
- * Invariant: the loop, and so its cursor, passes such a record only after `onInvalid` or `onErased`
- * has ended without an error.
+ * Invariant: the consumer, and so its cursor, passes such a record only after `onInvalid` or
+ * `onErased` has ended without an error.
  */
 import type { ProglogError } from "../../../common/errors.js";
 import { messageIn } from "../error-context.js";
@@ -77,13 +77,14 @@ export function validatorOf(
   };
 }
 
-/** Yields those of a group's records that fit, with their `data`. */
+/** Yields the valid records of a group, with their `data`. */
 type FilterValid = <Item extends Markable & { readonly offset: number }>(
   items: Iterable<Item>,
 ) => AsyncGenerator<Item, void>;
 
 /**
- * Says where a loop gets its records. With `sift`, they have no `data` until they have passed it.
+ * Says where a consumer gets its records. With `sift`, they have no `data` until they have passed
+ * it.
  *
  * `pass` is called with the offset after each record that is left out.
  *
@@ -95,19 +96,19 @@ export function validatedSourceOf<Source extends JobRecords & { readonly untyped
   { log, pass }: { readonly log: LogLookup; readonly pass: (offset: number) => void },
 ): { readonly source: Source; readonly sift?: FilterValid } {
   const { addData, untyped } = transport;
-  const fits = validatorOf(transport, options);
+  const validate = validatorOf(transport, options);
   const { onErased } = options as TypedConsumeOptions<object>;
   if (onErased !== undefined && addData === undefined)
     throw invalid("Option onErased needs a log with schema or json. Other logs yield tombstones.");
-  if ((fits ?? onErased) === undefined || addData === undefined) return { source: transport };
+  if ((validate ?? onErased) === undefined || addData === undefined) return { source: transport };
   const sift: FilterValid = async function* (items) {
     for (const item of items) {
       if (isErasureMarker(item)) {
         if (onErased === undefined) warnOfErasure(log);
         else await onErased(item);
         pass(item.offset + 1);
-      } else if (fits === undefined) yield addData(item as never) as typeof item;
-      else if (await fits(item, addData)) yield item;
+      } else if (validate === undefined) yield addData(item as never) as typeof item;
+      else if (await validate(item, addData)) yield item;
       else pass(item.offset + 1);
     }
   };

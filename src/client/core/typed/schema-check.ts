@@ -30,7 +30,10 @@ const remedies = {
 export class SchemaCheck {
   readonly #log: Pick<LogLookup, "warn" | "context">;
   #valuesLeft = checkedMax.values;
-  /** Later checks parse it again, because a default of the current time changes only slowly. */
+  /**
+   * The first sample. Later checks parse it again, because a default of the current time changes
+   * only slowly.
+   */
   #first: Sample | undefined;
 
   constructor(log: Pick<LogLookup, "warn" | "context">) {
@@ -41,7 +44,7 @@ export class SchemaCheck {
     return this.#valuesLeft === 0;
   }
 
-  /** @param sample A value that fits, as JSON, and what the schema has made of it. */
+  /** @param sample A valid value as JSON, and the schema's output for it. */
   check(sample: Sample): void {
     const isSmall = sample.text.length <= checkedMax.characters;
     const first = this.#first ?? (isSmall ? sample : undefined);
@@ -81,7 +84,7 @@ function changeIn({ parse, text, output }: Sample): Path | undefined {
   return unlessThrown(() => differenceOf([output, parse(parseJson(text))], [], budget));
 }
 
-/** A field that the output lacks, and that the schema never looks at. It reads a renamed one. */
+/** Finds a field that the output lacks and the schema never reads. A renamed field is read. */
 function droppedIn({ parse, text, output }: Sample): Path | undefined {
   const input = parseJson(text);
   const unread = new Set<Path>();

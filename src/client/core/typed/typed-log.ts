@@ -2,8 +2,8 @@
  * A view of a log whose values have a type. Appends take values and store JSON, and records have
  * `data`. Everything else is the log's own: its producers, its order of appends, and its cursors.
  *
- * Invariant: without `onInvalid`, a loop ends with an error at a record whose value is invalid. The
- * tombstone of an erasure has no value, so a loop gives it to `onErased`, or else warns.
+ * Invariant: without `onInvalid`, a consumer ends with an error at a record whose value is invalid.
+ * The tombstone of an erasure has no value, so a consumer gives it to `onErased`, or else warns.
  */
 import type { ReadyOptions } from "../appends/workload.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -117,7 +117,7 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
     // A record that was read can be appended again, although it has more fields.
     const isCopy = "timestampMs" in record;
     if (!isCopy) refuseUnknownOptions(record, ["data", "key", "headers"]);
-    // The headers of a copy aren't handed on, so they keep their delay.
+    // Clone the headers of a copied record, so that `dropReadDelay` doesn't remove their delay.
     const headers = isCopy ? { ...record.headers } : record.headers;
     return { value: this.#values.encode(record.data), key: record.key, headers };
   }
@@ -172,7 +172,7 @@ function* typedGroups<Item extends Kinds["item"], Typed>(
   log: LogLookup,
 ): Generator<Generator<Typed, void> | number, void> {
   const stops: ({ readonly next: number } | { readonly error: unknown })[] = [];
-  // A group must never throw, so it ends early, and the loop throws.
+  // A group must never throw, so it ends early, and the consumer throws.
   const each = function* (): Generator<Typed, void> {
     try {
       for (let item = items.next(); item.done !== true; item = items.next()) {
@@ -193,7 +193,10 @@ function* typedGroups<Item extends Kinds["item"], Typed>(
   }
 }
 
-/** A single read returns such a record. No schema fits it, so only the use of `data` fails. */
+/**
+ * Makes `data` throw on a stub or an erasure's tombstone. A single read returns such a record,
+ * although it matches no schema.
+ */
 function withoutData<Item extends Keyed>(record: Item, context: Context): WithData<Item, never> {
   const { offset } = record;
   const get = (): never => {

@@ -34,7 +34,7 @@ export interface StandardSchema<Input = unknown, Output = Input> {
 
 /** How many of a schema's issues an error names. */
 const issuesMax = 3;
-/** A program may open a typed view of its log for each append. */
+/** Kept per log, because a program may open a new typed view for each append. */
 const schemaChecks = new WeakMap<LogLookup, SchemaCheck>();
 
 export class Values<Input, Output> {
@@ -66,7 +66,7 @@ export class Values<Input, Output> {
     try {
       value = json(data);
     } catch (cause) {
-      throw this.#unfit(ProglogError.from(cause).message, undefined, cause);
+      throw this.#invalidValue(ProglogError.from(cause).message, undefined, cause);
     }
     if (this.#schema === undefined) return value;
     const { text } = value;
@@ -102,19 +102,19 @@ export class Values<Input, Output> {
     }
     if (result.issues === undefined) return result.value;
     const why = result.issues.slice(0, issuesMax).map(textOf).join("; ");
-    throw this.#unfit(`${which} doesn't fit the schema: ${why}`, offset, result.issues);
+    throw this.#invalidValue(`${which} doesn't fit the schema: ${why}`, offset, result.issues);
   }
 
   #attempt<T>(step: () => T, detail: string, offset?: number): T {
     try {
       return step();
     } catch (cause) {
-      throw this.#unfit(detail, offset, cause);
+      throw this.#invalidValue(detail, offset, cause);
     }
   }
 
   /** @param offset Undefined for a value that was about to be appended. */
-  #unfit(detail: string, offset: number | undefined, cause: unknown): ProglogError {
+  #invalidValue(detail: string, offset: number | undefined, cause: unknown): ProglogError {
     const read = offset === undefined ? {} : { outcome: null, fields: { offset } };
     return errorIn(new ProglogError("invalid-value", detail, { ...read, cause }), this.context);
   }

@@ -4,7 +4,7 @@
  * The stream flows only while the caller is waiting for the next batch. While the stream is paused,
  * the connection's window fills up and the node stops reading the log.
  *
- * A stream that is still silent may get copies. Only the first of them that answers is read.
+ * A stream that is still silent may be hedged with duplicates. Only the first to answer is read.
  */
 import { hasSoundDeltas } from "../../../common/api/gapped-batch.js";
 import type { RecordMatch } from "../../../common/api/keys.js";

@@ -1,7 +1,7 @@
 /**
- * Reads the records of a key in one call, which costs a fraction of a loop.
+ * Reads the records of a key in one call, which costs far less than a consumer.
  *
- * The call is tried once. If it fails, a loop takes over, which has the rules for slow nodes,
+ * The call is tried once. If it fails, a consumer takes over, which has the rules for slow nodes,
  * trims, damage, proxies and older releases.
  */
 import type { Features } from "../../../common/api/features.js";
@@ -36,7 +36,7 @@ export class KeyReads {
   ): Promise<FirstRecords<ConsumedRecord> | undefined> {
     const nowMs = this.#reads.parts.clock.now();
     if (!this.#features.has("readKey")) return undefined;
-    // This time is lost if the loop has to take over.
+    // This time is lost if the consumer has to take over.
     const limits = { signal, deadlineMs: nowMs + (deadlineMs - nowMs) / 4 };
     try {
       const { batches, isWhole } = await this.#reads.askOnce(limits, (to, one) =>

@@ -1,21 +1,21 @@
 /**
  * Finds out whether a silent stream with a filter is at a node that has fallen behind.
  *
- * That doesn't depend on the filter. So the loops of a log share a good result for a moment, and
- * thousands of idle followers cost the node a few calls.
+ * That doesn't depend on the filter. So the consumers of a log share a good result for a moment,
+ * and thousands of idle followers cost the node a few calls.
  */
 import { unlessAborted } from "../../../common/abort.js";
 import type { Clock } from "../../../common/clock.js";
 
 const trustMs = 500;
 
-/** What one loop asks the nodes. */
+/** What one consumer asks the nodes. */
 export interface LagQuestions {
-  /** The loop's own place, which counts if its node doesn't answer. */
+  /** The consumer's own position, which is used if its node doesn't answer. */
   readonly next: number;
-  /** Ends the wait for the check of another loop. */
+  /** Ends the wait for the check of another consumer. */
   readonly signal: AbortSignal;
-  /** Where the log ends at the loop's node; undefined if it doesn't answer. */
+  /** Where the log ends at the consumer's node; undefined if it doesn't answer. */
   readonly ownEnd: () => Promise<number | undefined>;
   /** Another node that has the record at an offset. */
   readonly holderOf: (offset: number) => Promise<string | undefined>;
@@ -24,21 +24,21 @@ export interface LagQuestions {
 export class LagCheck {
   /** When each node was last found to keep up. */
   readonly #levelMs = new Map<string, number>();
-  /** Loops that started together fall silent together, before any of them has a result. */
-  readonly #underway = new Map<string, Promise<unknown>>();
+  /** Consumers that started together fall silent together, before any of them has a result. */
+  readonly #inFlight = new Map<string, Promise<unknown>>();
 
-  /** @returns A node at which the loop should continue, if there is one. */
+  /** @returns A node at which the consumer should continue, if there is one. */
   async betterThan(
     address: string,
     clock: Pick<Clock, "now">,
     ask: LagQuestions,
   ): Promise<string | undefined> {
-    const other = this.#underway.get(address);
+    const other = this.#inFlight.get(address);
     if (other !== undefined) await unlessAborted(other, ask.signal);
     const own = this.#check(address, clock, ask);
-    if (!this.#underway.has(address)) {
-      const end = (): boolean => this.#underway.delete(address);
-      this.#underway.set(address, own.then(end, end));
+    if (!this.#inFlight.has(address)) {
+      const end = (): boolean => this.#inFlight.delete(address);
+      this.#inFlight.set(address, own.then(end, end));
     }
     return own;
   }

@@ -70,7 +70,7 @@ export interface GatewayReads {
 const backoff = { baseMs: 25, maxMs: 1000 };
 /** How long a node may take to say whether it has a record. */
 const askMs = 1000;
-/** How long loops share the answer that a node lacks a record. One loop asks less often. */
+/** How long consumers share the answer that a node lacks a record. One consumer asks less often. */
 const lackingMs = { direct: 2500, balanced: 500 };
 /** Errors that a retry can't fix, whether at another node or later. */
 const finalCodes: ReadonlySet<string> = new Set([
@@ -157,7 +157,7 @@ export class LogReads {
     return this.ask(limits, async (node, tryLimits) => endOf(node, { consistency }, tryLimits));
   }
 
-  /** Finds where a loop starts, and where the log ends. The end is Infinity if nobody was asked. */
+  /** Finds where a consumer starts, and where the log ends. The end is Infinity if not fetched. */
   async placeOf(
     from: From,
     consistency: Consistency,
@@ -221,7 +221,7 @@ export class LogReads {
     if (this.#lacking.get(address)?.offset === offset) return false;
     if (!this.parts.servers.lookout.isBalanced(address))
       return this.#holds(address, offset, signal);
-    // Hundreds of loops fall silent together, and each question would take a stream of the proxy.
+    // Hundreds of consumers go idle together, and each request would take a stream of the proxy.
     const key = `${address} ${offset}`;
     const asking =
       this.#asking.get(key) ?? this.#holds(address, offset).finally(() => this.#asking.delete(key));
@@ -310,7 +310,7 @@ export class LogReads {
         return address;
       },
       note: (address, error) => {
-        // A call for a certain node, such as a look-up, says nothing about its speed for records.
+        // A call for a certain node, such as a lookup, says nothing about its speed for records.
         if (first === undefined) servers.readTimes.note(address, clock.now() - askedMs);
         if (error === undefined) servers.succeeded(address);
         else if (!this.isFinal(error)) servers.failed(address, error);

@@ -1,6 +1,7 @@
 /**
- * The tries of a gateway's read. A member that waits for the bucket looks like one whose disk
- * hangs. So a late try stays open while the next member is asked, and the first answer counts.
+ * Runs the overlapping tries of a gateway's read. A member that waits for the bucket looks like one
+ * whose disk hangs. So a late try stays open while the next member is asked, and the first answer
+ * counts.
  *
  * Invariants: each try may last until the read's deadline. No try outlives the read.
  */

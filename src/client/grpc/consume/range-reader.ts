@@ -3,7 +3,7 @@
  *
  * If a stream breaks, a new stream starts at the next offset, maybe at another node. With `follow`,
  * the reader retries for as long as it takes, and throws only errors that a retry can't fix. In a
- * gateway, it gives up after some time (`patienceMs`). Without `follow`, it has a time limit, and
+ * gateway, it gives up after some time (`patienceMs`). Without `follow`, it has a timeout, and
  * stops at `to`, or when a node has confirmed that the log has no more records.
  *
  * Removed records come as holes (common/holes.ts), or as stubs.
@@ -48,7 +48,8 @@ const quietMsDefault = 3000;
 const earlyChecks = { count: 3, afterMs: 1000 };
 /**
  * The first checks of a silent stream ask all nodes in turn. After that, the leader gets only one
- * in this many, unless no follower answers. Thousands of idle loops would otherwise keep it busy.
+ * in this many, unless no follower answers. Thousands of idle consumers would otherwise keep it
+ * busy.
  */
 const leaderChecks = { firstCount: 2, oneIn: 8 };
 /** How long a node may take to confirm where the log ends. */
@@ -134,10 +135,10 @@ export class RangeReader {
           longestWaitMs = Math.max(longestWaitMs, clock.now() - askedMs);
           if (batch === undefined) break;
           if (this.#resumption.isInDoubt && endOffsetOf(batch) > this.#next)
-            await this.#resumption.check(this.#markReader(address, signal));
+            await this.#resumption.check(this.#fingerprintReader(address, signal));
           const unseen = this.#resumption.unseenIn({ from: batch.offset, to: endOffsetOf(batch) });
           if (unseen !== undefined)
-            throw await unseenError(unseen, this.#markReader(address, signal));
+            throw await unseenError(unseen, this.#fingerprintReader(address, signal));
           this.#checkPlace(batch, address);
           const part = this.#partOf(batch);
           if (part === undefined) continue;
@@ -149,7 +150,7 @@ export class RangeReader {
           if (follow && this.#shouldLeave(address, openedMs)) continue streams;
         }
         if (!follow && this.#to === Infinity) {
-          await this.#resumption.tryCheck(this.#markReader(address, signal));
+          await this.#resumption.tryCheck(this.#fingerprintReader(address, signal));
           signal.throwIfAborted();
           return;
         }
@@ -172,9 +173,10 @@ export class RangeReader {
     const { signal, follow, consistency, purgeCount, traceparent } = this.#request;
     const { channels, gateway } = this.#reads.parts;
     const match = this.#isUntouched ? this.#request.match : resumed(this.#request.match);
-    // A gateway's callers have marks of their own.
-    const readMark = gateway === undefined ? this.#markReader(address, signal) : undefined;
-    const offset = this.#resumption.open(this.#next, readMark);
+    // A gateway's callers have fingerprints of their own.
+    const readFingerprint =
+      gateway === undefined ? this.#fingerprintReader(address, signal) : undefined;
+    const offset = this.#resumption.open(this.#next, readFingerprint);
     const request = { offset, follow, match, consistency, purgeCount, traceparent };
     const reader = new BatchReader(channels.to(address), request);
     // A stream that follows the log may be silent for a good reason, unless a record is known.
@@ -199,7 +201,7 @@ export class RangeReader {
     if (isHole(batch)) return;
     if (batch.count > 0) this.#resumption.bookmark.note(lastFingerprintOf(batch));
     else if (follow && this.#resumption.bookmark.isFarFrom(this.#next)) {
-      this.#resumption.bookmark.fetch(this.#next, this.#markReader(address, signal));
+      this.#resumption.bookmark.fetch(this.#next, this.#fingerprintReader(address, signal));
     }
   }
 
@@ -309,7 +311,7 @@ export class RangeReader {
             holderOf,
           }));
       if (this.#better === undefined)
-        await this.#resumption.tryCheck(this.#markReader(address, search.signal));
+        await this.#resumption.tryCheck(this.#fingerprintReader(address, search.signal));
     } catch (error) {
       signal.throwIfAborted();
       if (!reader.hasNext) throw error;
@@ -330,7 +332,7 @@ export class RangeReader {
     }
   }
 
-  #markReader(address: string, signal: AbortSignal): ReadFingerprint {
+  #fingerprintReader(address: string, signal: AbortSignal): ReadFingerprint {
     // A large record on a slow connection needs more time with each try.
     const timeoutMs = quietMsDefault * 2 ** Math.min(this.#rounds, 5);
     const limits = { timeoutMs, signal, traceparent: this.#request.traceparent };

@@ -1,7 +1,7 @@
 /**
- * Makes the marks of a reader over gRPC (core/bookmark.ts).
+ * Computes record fingerprints for a gRPC reader (core/consumers/bookmark.ts).
  *
- * A mark never keeps a record's bytes, because the program may change or transfer them.
+ * A fingerprint never keeps a record's bytes, because the program may change or transfer them.
  */
 import { crc32 } from "node:zlib";
 
@@ -11,7 +11,7 @@ import { decodeFrom, nextRecordPosition, valuePosition } from "../../../common/r
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
 import type { Fingerprint } from "../../core/consumers/bookmark.js";
 
-/** The mark of a record. */
+/** The fingerprint of a record. */
 export function fingerprintOf(
   record: Pick<LogRecord, "offset" | "timestampMs" | "value" | "headers">,
 ): Fingerprint {
@@ -21,7 +21,7 @@ export function fingerprintOf(
   return { offset, timestampMs, digest: () => digest };
 }
 
-/** The mark of a batch's last record. Its headers are decoded only if it may be a stub. */
+/** The fingerprint of a batch's last record. Its headers are decoded only if it may be a stub. */
 export function lastFingerprintOf(batch: RecordBatch): Fingerprint {
   const { records, timestampMs } = batch;
   const last = batch.count - 1;

@@ -149,8 +149,8 @@ export class LeaderWatch {
     } catch (error) {
       if (address !== suspect) this.#unresponsive.add(address);
       else if (!servers.lookout.isBalanced(address)) this.#unresponsive.clear();
-      const stranger = foreignClusterIn(error);
-      if (stranger !== undefined) await servers.follows(address, stranger);
+      const foreign = foreignClusterIn(error);
+      if (foreign !== undefined) await servers.follows(address, foreign);
     }
   }
 
