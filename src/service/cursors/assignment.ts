@@ -1,6 +1,6 @@
 /**
- * Reads which partitions a member of a consumer group has. A client has written these bytes, so
- * they can be anything. They are only shown, and nothing is decided by them.
+ * Decodes the partition assignment of a consumer group's member. The bytes come from a client, so
+ * they may be malformed. The result is only for display.
  *
  *     i16 version, i32 number of topics, and for each topic:
  *       i16 length, name, i32 number of partitions, i32 for each partition

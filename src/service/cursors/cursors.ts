@@ -30,8 +30,8 @@ import { unreadAt } from "./unread.js";
 /** How long a claim lasts without a renewal, unless it has a `leaseMs`. */
 export const claimMs = claimLeaseMs.maximum;
 export const cursorCountMax = 10_000;
-/** How often a leader looks for holders that have fallen silent. */
-const lookMs = 1000;
+/** How often a leader checks for expired claims. */
+const checkIntervalMs = 1000;
 /** What a new leader adds to a short lease, because the holder has to find the leader first. */
 const findLeaderMs = 5000;
 const waitMsMax = 300_000;
@@ -54,9 +54,9 @@ export class Cursors implements CursorsService {
    * By the number of a cursor: when its claim ends, and the epoch of the claim. Only the leader
    * fills this map.
    */
-  readonly #heard = new Map<number, { readonly epoch: number; readonly endMs: number }>();
+  readonly #deadlines = new Map<number, { readonly epoch: number; readonly endMs: number }>();
   /** By the number of a cursor: the callers that wait to claim it. The first one is next. */
-  readonly #lines = new Map<number, object[]>();
+  readonly #waiters = new Map<number, object[]>();
   /** By log and name: how many creations are proposed, and may still be applied. */
   readonly #creating = new Map<string, number>();
   #leadsSinceMs: number | undefined;
@@ -136,7 +136,7 @@ export class Cursors implements CursorsService {
   }
 
   async #change(request: CursorRequest, signal: AbortSignal | undefined): Promise<CursorRow> {
-    const { log, known } = await this.#meant(request);
+    const { log, known } = await this.#resolve(request);
     if (request.type === "put" && request.id === undefined) return this.#put(log, request, known);
     if (known === undefined) throw cursorError({ row: known, fault: "unknown" });
     const { cursor } = known;
@@ -160,11 +160,10 @@ export class Cursors implements CursorsService {
   }
 
   /**
-   * The log that a request is about, and the cursor if it exists. If there is such a cursor, the
-   * request leads to an entry, or the leader confirms its answer later. Otherwise it's confirmed
-   * here.
+   * Resolves a request's log, and its cursor if that exists. If it doesn't, this confirms
+   * leadership. Otherwise that is left to the caller, which proposes an entry or confirms later.
    */
-  async #meant(
+  async #resolve(
     request: CursorRequest,
   ): Promise<{ readonly log: number; readonly known: CursorRow | undefined }> {
     const { replica, logs } = this.#parts;
@@ -181,15 +180,15 @@ export class Cursors implements CursorsService {
   }
 
   /**
-   * A renewal has no entry. If a replaced leader granted it, the holder would go on while the new
-   * leader gives the cursor to somebody else.
+   * A renewal writes no entry, so it confirms leadership. If a deposed leader granted it, the
+   * holder would continue while the new leader gives the cursor to somebody else.
    */
   async #renew(cursor: number, epoch: number, leaseMs: number | undefined): Promise<CursorRow> {
     const { replica, logs } = this.#parts;
     await logs.confirmLead();
     const row = replica.state.cursors.row(cursor);
     if (row === undefined) throw cursorError({ row, fault: "unknown" });
-    if (!isHeldWith(epoch, row) || this.#isSilent(row)) throw cursorError({ row, fault: "taken" });
+    if (!isHeldWith(epoch, row) || this.#isExpired(row)) throw cursorError({ row, fault: "taken" });
     // The next leader knows only the stored lease.
     if ((leaseMs ?? 0) > (row.leaseMs ?? Infinity)) {
       throw new ProglogError(
@@ -197,7 +196,7 @@ export class Cursors implements CursorsService {
         "A renewal can't have a longer lease than the original claim.",
       );
     }
-    this.#noteHeard(row, leaseMs ?? row.leaseMs);
+    this.#extendClaim(row, leaseMs ?? row.leaseMs);
     return row;
   }
 
@@ -248,22 +247,22 @@ export class Cursors implements CursorsService {
   ): Promise<CursorRow> {
     const { replica, clock } = this.#parts;
     const deadline = clock.now() + Math.min(waitMs, waitMsMax);
-    const place = {};
-    const line = this.#lines.get(cursor) ?? [];
-    this.#lines.set(cursor, line);
-    line.push(place);
+    const waiter = {};
+    const waiters = this.#waiters.get(cursor) ?? [];
+    this.#waiters.set(cursor, waiters);
+    waiters.push(waiter);
     try {
       for (;;) {
         const row = replica.state.cursors.row(cursor);
         if (row === undefined) throw cursorError({ row, fault: "unknown" });
-        if (row.holder === "" && line[0] === place) {
+        if (row.holder === "" && waiters[0] === waiter) {
           const claim = { type: "claim", cursor, holder, epoch: row.epoch } as const;
           // Older members wouldn't store the lease.
           const isStored = replica.formats.applied >= formatFor.cursorTerms;
           const claimed = await this.#tryApply(isStored ? { ...claim, leaseMs } : claim);
           if (claimed.fault === undefined) {
             const held = present(claimed.row, "a claimed cursor exists");
-            this.#noteHeard(held, leaseMs);
+            this.#extendClaim(held, leaseMs);
             return held;
           }
           continue;
@@ -272,7 +271,7 @@ export class Cursors implements CursorsService {
         const timeoutMs = deadline - clock.now();
         const isFree = (): boolean => {
           const now = replica.state.cursors.row(cursor);
-          return now === undefined || (now.holder === "" && line[0] === place);
+          return now === undefined || (now.holder === "" && waiters[0] === waiter);
         };
         const subscribe = (listener: () => void): (() => void) => {
           const ends = [
@@ -298,8 +297,8 @@ export class Cursors implements CursorsService {
         }
       }
     } finally {
-      line.splice(line.indexOf(place), 1);
-      if (line.length === 0) this.#lines.delete(cursor);
+      waiters.splice(waiters.indexOf(waiter), 1);
+      if (waiters.length === 0) this.#waiters.delete(cursor);
     }
   }
 
@@ -314,13 +313,13 @@ export class Cursors implements CursorsService {
     return this.#parts.replica.change("cursors", change);
   }
 
-  #noteHeard({ cursor, epoch }: CursorRow, leaseMs = this.#parts.claimMs ?? claimMs): void {
-    this.#heard.set(cursor, { epoch, endMs: this.#parts.clock.now() + leaseMs });
+  #extendClaim({ cursor, epoch }: CursorRow, leaseMs = this.#parts.claimMs ?? claimMs): void {
+    this.#deadlines.set(cursor, { epoch, endMs: this.#parts.clock.now() + leaseMs });
     this.#watch();
   }
 
   #lead(signal: AbortSignal): void {
-    this.#heard.clear();
+    this.#deadlines.clear();
     this.#leadsSinceMs = this.#parts.clock.now();
     signal.addEventListener("abort", () => {
       this.#timer?.cancel();
@@ -335,11 +334,11 @@ export class Cursors implements CursorsService {
     if (this.#leadsSinceMs === undefined || this.#timer !== undefined) return;
     const leftMs = this.#held().map((row) => this.#leftMs(row) + 1);
     if (leftMs.length === 0) return;
-    // No lease is shorter than `lookMs`, so a later claim can't end before the next look.
-    const nextMs = Math.min(lookMs, ...leftMs.filter((ms) => ms >= 1));
+    // No lease is shorter than `checkIntervalMs`, so a later claim can't end before the next check.
+    const nextMs = Math.min(checkIntervalMs, ...leftMs.filter((ms) => ms >= 1));
     this.#timer = clock.setTimer(nextMs, () => {
       this.#timer = undefined;
-      this.#releaseSilent();
+      this.#releaseExpired();
       this.#watch();
     });
   }
@@ -348,13 +347,13 @@ export class Cursors implements CursorsService {
     return this.#parts.replica.state.cursors.rows("held");
   }
 
-  #releaseSilent(): void {
+  #releaseExpired(): void {
     const { cursors } = this.#parts.replica.state;
-    for (const cursor of this.#heard.keys()) {
-      if ((cursors.row(cursor)?.holder ?? "") === "") this.#heard.delete(cursor);
+    for (const cursor of this.#deadlines.keys()) {
+      if ((cursors.row(cursor)?.holder ?? "") === "") this.#deadlines.delete(cursor);
     }
     for (const row of this.#held()) {
-      if (!this.#isSilent(row)) continue;
+      if (!this.#isExpired(row)) continue;
       // If the entry is lost in a change of leader, the next leader releases the claim.
       void this.#release(row);
     }
@@ -365,14 +364,14 @@ export class Cursors implements CursorsService {
   }
 
   /** True if the holder has lost its claim, even if the entry that says so isn't applied yet. */
-  #isSilent(row: CursorRow): boolean {
+  #isExpired(row: CursorRow): boolean {
     return this.#leftMs(row) < 0;
   }
 
   #leftMs({ cursor, epoch, leaseMs = Infinity }: CursorRow): number {
     const nowMs = this.#parts.clock.now();
-    const heard = this.#heard.get(cursor);
-    if (heard?.epoch === epoch) return heard.endMs - nowMs;
+    const deadline = this.#deadlines.get(cursor);
+    if (deadline?.epoch === epoch) return deadline.endMs - nowMs;
     const firstMs = Math.min(leaseMs + findLeaderMs, this.#parts.claimMs ?? claimMs);
     return (this.#leadsSinceMs ?? nowMs) + firstMs - nowMs;
   }

@@ -14,7 +14,7 @@ import { cursorNameOf, groupOf } from "./group-names.js";
 /** This many bytes weigh as much in an entry as one more row. */
 export const bytesPerWeight = 512;
 
-/** The members of a group that has some. Those that are still joining may lack a seat. */
+/** A group with members. Members that are still joining may be missing from `seats`. */
 export interface ActiveGroup {
   readonly isStable: boolean;
   readonly protocol: string;
@@ -28,7 +28,7 @@ export interface ActiveGroup {
   }[];
 }
 
-/** Who is in which group now. */
+/** The current members of all groups. */
 export interface ActiveGroups {
   /** May include groups without members. */
   names(): Iterable<string>;
@@ -50,7 +50,7 @@ interface GroupMembersParts {
 }
 
 export class GroupMembers {
-  /** The coordinator sets this while it works. A leader without a Kafka port has none. */
+  /** The coordinator sets this while it runs. A leader without a Kafka port has none. */
   coordinator: ActiveGroups | undefined;
   readonly #clock: Clock;
   #leadsSinceMs: number | undefined;
@@ -94,7 +94,7 @@ export class GroupMembers {
 
   /**
    * Deletes the stored members of a group that `attendances` shows as empty. Otherwise, the next
-   * coordinator would take them back, and they would go on from their own offsets.
+   * coordinator would restore them, and they would continue from their own offsets.
    *
    * @throws ProglogError
    */

@@ -1,6 +1,6 @@
 /**
- * The names of the cursors of consumer groups. A group's name is any text, so each byte that a
- * cursor's name can't have is written as `~` and two hexadecimal digits.
+ * Maps the names of consumer groups to cursor names, and back. A group's name can be any string, so
+ * each byte that a cursor's name can't have is escaped as `~` and two hexadecimal digits.
  *
  * Invariant: each group has exactly one such name, and no two groups have the same.
  */
@@ -25,7 +25,7 @@ export function checkGroupName(group: string): void {
 
 /** The name of a group's cursors. */
 export function cursorNameOf(group: string): string {
-  // In a URL, these two names would be steps of the path.
+  // In a URL, these two names would be relative path segments.
   const others = group === "." || group === ".." ? /\./g : /[^A-Za-z0-9._-]+/g;
   return group.replace(others, (text) =>
     Buffer.from(text).toString("hex").toUpperCase().replace(/../g, "~$&"),

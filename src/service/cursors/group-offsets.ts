@@ -20,10 +20,12 @@ import { cursorNameOf, groupOf, isGroupName } from "./group-names.js";
 const noteBytesMax = 4096;
 /** All offsets of a commit go into one entry. */
 const commitBytesMax = 2 * 1024 * 1024;
-/** If this many looks in a row are missing, the cluster was stopped, or its time has jumped. */
-const missedLooksMax = 3;
+/**
+ * After this many missed expiry checks in a row, the cluster was stopped, or its time has jumped.
+ */
+const missedChecksMax = 3;
 
-/** Where a group goes on in a log. */
+/** The offset at which a group resumes reading a log. */
 export interface GroupOffset {
   readonly log: string;
   /** As the group has sent it, so it may be outside the log. */
@@ -68,7 +70,7 @@ export class GroupOffsets {
     this.members = new GroupMembers(parts);
   }
 
-  /** How many cursors the commits that are under way may create. */
+  /** How many cursors the in-flight commits may create. */
   get creatingCount(): number {
     const { cursors } = this.#parts.replica.state;
     return [...this.#underWay.keys()].flatMap(({ name, offsets }) =>
@@ -76,7 +78,7 @@ export class GroupOffsets {
     ).length;
   }
 
-  /** True if this many more cursors can be created, besides those that are under way. */
+  /** True if this many more cursors can be created, besides those that are being created. */
   hasRoomFor(count: number): boolean {
     const { replica, cursorsMax } = this.#parts;
     return count === 0 || replica.state.cursors.size + this.creatingCount + count <= cursorsMax;
@@ -131,7 +133,7 @@ export class GroupOffsets {
   async confirm(): Promise<void> {
     const { replica, logs } = this.#parts;
     if (!replica.isLeader) throw noLeaderError(replica);
-    // The last commit of a partition's former reader may still be under way.
+    // The last commit of a partition's former reader may still be in flight.
     await Promise.allSettled(this.#underWay.values());
     await logs.confirmLead();
   }
@@ -191,7 +193,7 @@ export class GroupOffsets {
     // An older format can't tell a group that was idle from a cluster that was stopped.
     if (rows.length === 0 || replica.formats.applied < formatFor.groups) return this.#change(keeps);
     const nowMs = replica.nowMs();
-    await this.#change([{ type: "look", nowMs, gapMsMax: missedLooksMax * lookMs }, ...keeps]);
+    await this.#change([{ type: "look", nowMs, gapMsMax: missedChecksMax * lookMs }, ...keeps]);
     const beforeMs = nowMs - unusedMs;
     const unused = replica.state.cursors.rows().filter((row) => isUnused(row, beforeMs));
     await this.#change(unused.map(({ cursor }) => ({ type: "expire", cursor, beforeMs })));

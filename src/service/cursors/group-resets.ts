@@ -106,7 +106,7 @@ export class GroupResets {
   }
 }
 
-/** A claim or a deletion was already under way when the entry was proposed. */
+/** The error if a claim or a deletion was already in flight when the reset was proposed. */
 function overtaken([first, ...others]: readonly string[]): ProglogError {
   const where = `${first ?? ""}${others.length > 0 ? ` and ${others.length} more` : ""}`;
   const detail = `Another change came first, so ${where} wasn't reset. Reset the group again.`;

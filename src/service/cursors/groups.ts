@@ -27,9 +27,9 @@ import { checkGroupName, cursorNameOf, groupOf } from "./group-names.js";
 import type { GroupOffsets } from "./group-offsets.js";
 import { unreadAt } from "./unread.js";
 
-/** A client chooses its id and its instance id, and each can have 32 KiB. */
+/** Truncates ids for display. A client chooses its id and instance id, of up to 32 KiB each. */
 const shownCharactersMax = 255;
-/** A group has at most 10 000 partitions. Assignments with far more items aren't read on. */
+/** Decoding of assignments stops after this many items. A group has at most 10 000 partitions. */
 const assignedItemsMax = 50_000;
 /** The work of looking at one cursor. */
 const cursorWork = 0.2;
@@ -64,19 +64,19 @@ export class Groups {
   }
 
   /** @throws ProglogError invalid-request, no-leader, no-quorum, unavailable */
-  async list(request: In<"listGroups">, sight: VisibleLogs): Promise<GroupsPage> {
+  async list(request: In<"listGroups">, visible: VisibleLogs): Promise<GroupsPage> {
     const { offsets } = this.#parts;
     const { log: wanted } = request;
     checkRange("limit", request.limit);
     await this.#confirm(this.#parts.replica.state.cursors.size);
     const { cursors } = this.#parts.replica.state;
     const names = cursors.rows().flatMap(({ name }) => groupOf(name) ?? []);
-    const attendances = offsets.members.attendances();
-    const all = new Set([...names, ...attendances.names()]);
+    const activeGroups = offsets.members.attendances();
+    const all = new Set([...names, ...activeGroups.names()]);
     const { page, next } = pageByName([...all], request, (name) => {
-      const attendance = attendances.of(name);
+      const attendance = activeGroups.of(name);
       const known = { name, rows: cursors.rows({ name: cursorNameOf(name) }), attendance };
-      const item = this.#summaryOf(known, sight);
+      const item = this.#summaryOf(known, visible);
       const isWanted = wanted === undefined || item?.topics.some(({ topic }) => topic === wanted);
       return item !== undefined && isWanted === true
         ? { item, weight: item.topics.length }
@@ -86,21 +86,24 @@ export class Groups {
   }
 
   /** @throws ProglogError unknown-cursor, and the errors of `list`. */
-  async find(name: string, sight: VisibleLogs): Promise<GroupDescription> {
+  async find(name: string, visible: VisibleLogs): Promise<GroupDescription> {
     checkGroupName(name);
     const { cursors } = this.#parts.replica.state;
     const only = { name: cursorNameOf(name) };
     await this.#confirm(cursors.rows(only).length);
     const rows = this.#parts.replica.state.cursors.rows(only);
     const attendance = this.#parts.offsets.members.attendances().of(name);
-    const summary = this.#summaryOf({ name, rows, attendance }, sight);
+    const summary = this.#summaryOf({ name, rows, attendance }, visible);
     if (summary === undefined) {
       throw new ProglogError("unknown-cursor", `There is no group ${JSON.stringify(name)}.`);
     }
-    const places = summary.topics.flatMap(({ topic }) => this.#partitionsOf(name, topic));
-    const isShown = attendance !== undefined && isOpenTo(attendance, sight);
-    const { members, owners } = membersOf(isShown ? attendance : undefined, places);
-    const partitions = places.map((one) => ({ ...one, member: owners.get(one.log) ?? null }));
+    const partitionOffsets = summary.topics.flatMap(({ topic }) => this.#partitionsOf(name, topic));
+    const isShown = attendance !== undefined && isOpenTo(attendance, visible);
+    const { members, owners } = membersOf(isShown ? attendance : undefined, partitionOffsets);
+    const partitions = partitionOffsets.map((one) => ({
+      ...one,
+      member: owners.get(one.log) ?? null,
+    }));
     const protocol = attendance?.isStable === true ? shortened(attendance.protocol) : "";
     return { ...summary, protocol, members, partitions };
   }
@@ -113,7 +116,7 @@ export class Groups {
   }
 
   /** Undefined if there is no such group, as far as this caller can see. */
-  #summaryOf({ name, rows, attendance }: Known, sight: VisibleLogs): GroupSummary | undefined {
+  #summaryOf({ name, rows, attendance }: Known, visible: VisibleLogs): GroupSummary | undefined {
     const { logs } = this.#parts.replica;
     const { logTable } = this.#parts.replica.state;
     const topicAt = ({ log }: CursorRow): string => topicOf(logTable.nameOf(log) ?? "");
@@ -123,9 +126,9 @@ export class Groups {
       ...seats.flatMap(({ profile }) => profile.topics ?? []),
     ]);
     const shown = [...used]
-      .filter((topic) => this.#parts.topics.logOf(topic, 0) !== undefined && sight.has(topic))
+      .filter((topic) => this.#parts.topics.logOf(topic, 0) !== undefined && visible.has(topic))
       .sort();
-    if (shown.length === 0 && (attendance === undefined || !sight.isWhole)) return undefined;
+    if (shown.length === 0 && (attendance === undefined || !visible.isWhole)) return undefined;
     const lags = new Map(shown.map((topic) => [topic, 0]));
     let [lag, deleted] = [0, 0];
     for (const row of rows) {
@@ -149,22 +152,25 @@ export class Groups {
     return (topics.get(topic)?.partitions ?? []).map((id, partition) => {
       const ends = replica.logs.boundsOf(id);
       const log = partitionName(topic, partition);
-      const place = { topic, partition, log, endOffset: ends.endOffset };
+      const fields = { topic, partition, log, endOffset: ends.endOffset };
       const row = replica.state.cursors.find(id, name);
-      if (row === undefined) return { ...place, offset: null, lag: null, movedAt: null };
+      if (row === undefined) return { ...fields, offset: null, lag: null, movedAt: null };
       const movedAt = new Date(row.movedMs).toISOString();
-      return { ...place, offset: row.offset, ...unreadAt(row.offset, ends), movedAt };
+      return { ...fields, offset: row.offset, ...unreadAt(row.offset, ends), movedAt };
     });
   }
 }
 
 type PartitionOffset = Omit<GroupPartition, "member">;
 
-/** The same rule as for Kafka's clients (kafka/groups/group.ts). */
-function isOpenTo({ seats }: ActiveGroup, sight: VisibleLogs): boolean {
+/**
+ * True if the caller may see the members. Kafka's clients have the same rule
+ * (kafka/groups/group.ts).
+ */
+function isOpenTo({ seats }: ActiveGroup, visible: VisibleLogs): boolean {
   return (
-    sight.isWhole ||
-    seats.every(({ profile }) => profile.topics?.every(sight.has) ?? !profile.isUnlimited)
+    visible.isWhole ||
+    seats.every(({ profile }) => profile.topics?.every(visible.has) ?? !profile.isUnlimited)
   );
 }
 
@@ -174,9 +180,9 @@ function isOpenTo({ seats }: ActiveGroup, sight: VisibleLogs): boolean {
  */
 function membersOf(
   attendance: ActiveGroup | undefined,
-  places: readonly PartitionOffset[],
+  partitionOffsets: readonly PartitionOffset[],
 ): { readonly members: GroupMember[]; readonly owners: ReadonlyMap<string, string> } {
-  const free = new Set(places.map(({ log }) => log));
+  const free = new Set(partitionOffsets.map(({ log }) => log));
   const owners = new Map<string, string>();
   let itemsLeft = attendance?.isStable === true ? assignedItemsMax : 0;
   const members = (attendance?.seats ?? []).map(({ id, profile, assignment }) => {

@@ -1,7 +1,7 @@
 /**
- * How many records a cursor hasn't reached: those that still exist, and those that don't.
- * Descriptions, metrics and findings all count them here. As in Kafka, the lag includes the offsets
- * of records that compaction has removed, because counting the others would mean reading them.
+ * Computes a cursor's lag, and how many records were deleted before it reached them. Descriptions,
+ * metrics and findings all use this. As in Kafka, the lag includes the offsets of records that
+ * compaction has removed, because an exact count would mean reading the log.
  */
 import type { CursorDescription } from "../../common/api/log-description.js";
 

@@ -71,7 +71,7 @@ export class ClusterBackups {
     try {
       await this.#write(formatMax, async (bytes) => {
         for (let at = 0; at < bytes.length; at += pieceBytesMax) {
-          await this.#hand(sink, bytes.subarray(at, at + pieceBytesMax));
+          await this.#sendPiece(sink, bytes.subarray(at, at + pieceBytesMax));
         }
       });
     } catch (error) {
@@ -102,7 +102,7 @@ export class ClusterBackups {
     await present(writer, "a snapshot has a checkpoint").finish();
   }
 
-  async #hand(sink: BackupSink, piece: Buffer): Promise<void> {
+  async #sendPiece(sink: BackupSink, piece: Buffer): Promise<void> {
     const { replica, clock } = this.#parts;
     if (replica.disk.isLow && replica.logs.hasTrimmed) throw tooFull();
     const stalled = new AbortController();
@@ -136,7 +136,8 @@ function tooFull(): ProglogError {
 }
 
 /**
- * The state as an older command can read it, so that its nightly backups go on after an upgrade.
+ * Converts a checkpoint to an older format, so that an older CLI can still take backups after the
+ * cluster is upgraded.
  */
 export function inFormat(formatMax: number, state: Checkpoint): Checkpoint {
   if (formatOf(state) <= formatMax) return state;

@@ -142,7 +142,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     };
   }
 
-  /** What a description says about offloading: nothing, for a log that nobody has asked it of. */
+  /** The fields about offloading. Empty if the log has no local limits, and is entirely local. */
   #localPartOf(log: number): Partial<LogDescription> {
     const { logs } = this.#parts.replica;
     const { logTable } = this.#parts.replica.state;
@@ -153,7 +153,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     return { localOffset, localBytesUsed: logs.localBytesOf(log) };
   }
 
-  /** What a description says about compaction and erasure. */
+  /** The fields about compaction and erasure. */
   #removalOf(log: number): Partial<LogDescription> {
     const { cleaning, logTable } = this.#parts.replica.state;
     const { compact } = logTable.settingsOf(log) ?? {};
@@ -206,7 +206,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
       if (settings.keys === false) this.#checkKeysUnused(log.id);
       if (settings.compact === true) this.checkCompactable(log.id);
       await replica.changeLogs({ change: [{ log: log.id, ...pickSettings(settings) }] });
-      // A queue may have come first. The other settings are in force then.
+      // A queue may have been created meanwhile. The other settings have still been applied.
       if (settings.compact === true && this.describe(name)?.compact !== true)
         this.checkCompactable(log.id, "applied");
     }
@@ -237,7 +237,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
 
-  /** A further partition is created and changed only with its topic. */
+  /** Partitions after the first are created and changed only through their topic. */
   async #putPartition(name: string, settings: LogSettings): Promise<PutLog> {
     await this.confirmLead();
     const log = this.describe(name);
@@ -295,7 +295,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
         const full = `The cluster would exceed its limit of ${String(logsMax)} named logs.`;
         throw new ProglogError("too-many-logs", `${full} Delete one, or raise --logs-max.`);
       }
-      // Creations that are under way may or may not fill the cluster, so wait for them.
+      // In-flight creations may or may not fill the cluster, so wait for them.
       await (this.#creating.get(name) ?? Promise.allSettled(this.#creating.values()));
     }
     const added = count();
@@ -374,7 +374,7 @@ export function describedSettings(from: StoredLogSettings): Pick<LogDescription,
 }
 
 /**
- * Checks the name of a log, or of something else. Only a log can be a partition.
+ * Validates the name of a log or another resource. Only a log's may have a partition suffix.
  *
  * @throws ProglogError `invalid-request`
  */

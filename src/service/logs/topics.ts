@@ -1,9 +1,9 @@
 /**
- * Topics: logs as Kafka's clients see them. Every log is a topic with one partition, or a further
- * partition of another log (state-machine/log-table.ts).
+ * Topics: logs as Kafka's clients see them. Every log is either the first partition of a topic with
+ * its name, or a later partition of another log's topic (state-machine/log-table.ts).
  *
  * Lookups use what this node has applied. Only the leader makes changes, and it confirms that it
- * still leads before it judges one.
+ * still leads before it accepts or refuses one.
  */
 import { crc32 } from "node:zlib";
 
@@ -24,7 +24,7 @@ import { pageByName } from "../paging.js";
 import { checkName, checkSettings, describedSettings } from "./replicated-logs.js";
 import type { ReplicatedLogs } from "./replicated-logs.js";
 
-/** 0 keeps everything. */
+/** Retention limits. 0 keeps everything. */
 interface Kept {
   readonly retentionBytes: number;
   readonly retentionMs: number;
@@ -56,7 +56,7 @@ interface DryRunOption {
   readonly isTrial?: boolean | undefined;
 }
 
-/** The most bytes of all settings of a topic, as JSON. */
+/** Maximum size of all settings of a topic, as JSON. */
 export const configBytesMax = 4096;
 /** Keeps a topic's id apart from the ids that Kafka reserves, which start with zeros. */
 const idPrefix = "proglog";
@@ -64,7 +64,7 @@ const idPrefix = "proglog";
 export class Topics {
   readonly #replica: Replica;
   readonly #logs: ReplicatedLogs;
-  /** The changes of settings that are under way, by the topic's name. */
+  /** The in-flight changes of settings, by the topic's name. */
   readonly #changing = new Map<string, Promise<void>>();
 
   constructor(replica: Replica, logs: ReplicatedLogs) {
@@ -119,7 +119,7 @@ export class Topics {
     return found;
   }
 
-  /** While a snapshot is being installed, the table still has the earlier logs. Waits for that. */
+  /** Waits while a snapshot is being installed, because the table then still has the old logs. */
   async #installed(): Promise<void> {
     const replica = this.#replica;
     while (!replica.state.logTable.all().every((log) => replica.logs.has(log)))
@@ -235,7 +235,7 @@ export class Topics {
   }
 
   /**
-   * Replaces a topic's settings. The changes of one topic take turns, so none undoes another.
+   * Replaces a topic's settings. Changes to one topic are serialized, so none undoes another.
    *
    * @throws ProglogError unknown-log, `unsafe-change` for compaction of a topic with a queue, and
    *   the errors of `create`; what `edit` throws.
@@ -258,12 +258,12 @@ export class Topics {
       .finally(() => this.#changing.delete(name));
     this.#changing.set(name, changing);
     await changing;
-    // A queue may have come first. The other settings are in force then.
+    // A queue may have been created meanwhile. The other settings have still been applied.
     if (settings.compact === true && this.get(name)?.compact !== true)
       this.#logs.checkCompactable(log, "applied");
   }
 
-  /** The settings that the cluster's disk format has. */
+  /** The settings that the cluster's disk format can store. */
   #storable(settings: Omit<TopicSettings, "config">): GivenSettings {
     const { applied } = this.#replica.formats;
     const newer = newerSettings.filter((name) => logSettings[name].format <= applied);
@@ -304,11 +304,11 @@ export class Topics {
   }
 }
 
-/** A text that is the same on each node that has the same topic with the same settings. */
+/** A fingerprint of a topic and its settings, for comparing them between nodes. */
 export function stampOf(topic: Topic): string {
   const { partitions, config, retentionBytes, retentionMs } = topic;
   const settings = Object.entries(config).sort(([one], [other]) => (one < other ? -1 : 1));
-  // Without these, the text is the one that release 0.3.0 makes.
+  // If none of these is set, the fingerprint equals that of release 0.3.0.
   const newer = Object.entries(newerOf(topic));
   return JSON.stringify([partitions[0], retentionBytes, retentionMs, settings, ...newer]);
 }

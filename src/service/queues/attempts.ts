@@ -1,9 +1,10 @@
 /**
- * The rules for a job's attempts: which call may get the next one, and what the job becomes if it
- * fails. They do no I/O, and change nothing.
+ * The rules for a job's attempts: which `take` call may lease the next one, and whether a failed
+ * job is retried or becomes dead. They do no I/O, and change nothing.
  *
- * A worker starts the jobs of an answer in order, and one of them may kill it. A worker that has
- * waited for long may have lost its network. So a job can lose an attempt without having run.
+ * A job can lose an attempt without having run. A worker starts the jobs of a response in order, so
+ * an earlier one may crash it. And a worker whose call has waited for long may have lost its
+ * connection.
  *
  * Invariants, which keep such a job from becoming dead: after an expired lease, a last attempt
  * comes first in its answer. An only attempt that expires behind other jobs is followed by another.
@@ -21,7 +22,7 @@ import type { Waiting } from "./waiting-calls.js";
 
 export type Failure = Omit<api.Failure, "lease">;
 
-/** The failures that the leader finds itself. */
+/** The failures that the leader detects itself, without a report from a worker. */
 export const expiry: Failure = { error: expiryError };
 export const crash: Failure = { error: crashError };
 
@@ -33,14 +34,17 @@ export interface Attempt {
   /** From 1. */
   readonly attempt: number;
   readonly attemptsMax: number;
-  /** Of the attempt before it. */
+  /** The error of the previous attempt. */
   readonly error: string | undefined;
 }
 
-/** Why a job that goes to a call may never start. */
+/** The reasons why a leased job might never start on its worker. */
 type Risks = Required<Pick<Lease, "wasBehindOthers" | "wasCallOld">>;
 
-/** A worker that doesn't report its leases may not expect an early answer, so it gets any job. */
+/**
+ * A worker that doesn't report its leases may not expect an early response. It's treated as having
+ * no risks, so it can get any job.
+ */
 export function risksOf(
   { reportsLeases, sinceMs, leases }: Pick<Waiting, "reportsLeases" | "sinceMs" | "leases">,
   nowMs: number,
@@ -51,7 +55,7 @@ export function risksOf(
   };
 }
 
-/** Says whether a call may get an attempt, or else what the attempt needs. */
+/** Returns "yes" if a call may lease this attempt, or else the condition that it doesn't meet. */
 export function mayLease(
   { attempt, attemptsMax, error }: Attempt,
   { wasBehindOthers, wasCallOld }: Risks,
@@ -61,19 +65,22 @@ export function mayLease(
   return wasBehindOthers && error === expiryError ? "only-first" : "yes";
 }
 
-/** True if a job's record shows what `mayLease` couldn't know: its first attempt is its last. */
+/**
+ * True if a job went to an old call, and its record then showed that it has only one attempt.
+ * `mayLease` decides before the record is read.
+ */
 export function needsNewCall({ wasCallOld, rules }: Lease): boolean {
   return wasCallOld === true && rules?.attempts === 1;
 }
 
-/** What decides about a failed job, besides its lease. */
+/** The inputs of `afterFailure`, besides the lease and the failure. */
 interface FailureContext {
   readonly settings: Pick<api.QueueSettings, "attempts" | "backoffMs" | "backoffMsMax">;
-  /** The job's own options, as far as they are known and the disk format has them. */
+  /** The job's own options, if they have been read and the disk format supports them. */
   readonly rules: Lease["rules"];
   /** The job's row, if it has one. */
   readonly parked: ParkedJob | undefined;
-  /** As in `Crashes`. */
+  /** True if the job may have crashed a worker before (crashes.ts). */
   readonly isSuspect: boolean;
   /** The text of the lease, if the job's row must have it. */
   readonly keptLease?: string | undefined;
@@ -117,7 +124,7 @@ export function afterFailure(
   return { ...job, atMs: nowMs + Math.round(Math.min(pauseMs, pauseMsMax)) };
 }
 
-/** The start of a text, without a part of a character. */
+/** Truncates a string to a number of UTF-8 bytes, without splitting a character. */
 function cutToBytes(text: string, bytesMax: number): string {
   const bytes = Buffer.alloc(Math.min(bytesMax, 3 * text.length));
   return bytes.toString("utf8", 0, bytes.write(text));

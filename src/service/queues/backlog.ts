@@ -1,8 +1,8 @@
 /**
- * The jobs of one queue that wait, for one term of its leader. Each level finds its own next job
- * (priority-class.ts), and the backlog chooses among them (ADR-0081).
+ * The waiting jobs of one queue, for one term of its leader. Each priority class finds its own next
+ * job (priority-class.ts), and the backlog chooses among them (ADR-0081).
  *
- * Invariant: a lease holds its key in every level.
+ * Invariant: a lease blocks its key in every priority class.
  * Tested in `test/unit/service/queues/priorities.test.ts`: "a key runs one job at a time, and a
  * retry holds it up only in its level".
  */
@@ -22,29 +22,35 @@ export interface BacklogParts extends Omit<PriorityClassParts, "parking" | "isFr
   readonly isHeld: (offset: number) => boolean;
 }
 
-/** Maximum number of parked jobs that are sorted in during one turn of the event loop. */
+/** Maximum number of parked jobs that are loaded in one turn of the event loop. */
 const turnJobsMax = 5000;
-/** How long other levels wait for one that reads. Its records may be damaged, or in a bucket. */
+/**
+ * How long other classes wait for one that is reading. The wait is limited because its records may
+ * be damaged, or in a bucket.
+ */
 const searchMsMax = 1000;
-/** For this long, a choice ignores new records. Otherwise, a busy log would keep it waiting. */
+/**
+ * For this long, the choice of the next job ignores new records. Otherwise, it might never finish
+ * on a busy log.
+ */
 const choiceMs = 25;
 
 export class Backlog {
   readonly #parts: PriorityClassParts;
   readonly #parking: Parking;
-  /** The highest first. */
-  #levels: readonly PriorityClass[] = [];
-  /** Only with priorities. */
-  #survey: PriorityScanner | undefined;
-  /** Defined until the levels know all parked jobs. */
+  /** The priority classes, highest first. */
+  #classes: readonly PriorityClass[] = [];
+  /** Undefined unless the queue has priorities. */
+  #scanner: PriorityScanner | undefined;
+  /** Defined until the classes know all parked jobs. */
   #loading: Promise<void> | undefined;
   /** As in `PriorityClass`. */
   #freeFrom: number | undefined;
-  /** For each job that entries are about to change: how many. */
+  /** The number of pending changes to each job, by offset. These jobs can't start. */
   readonly #changing = new Map<number, number>();
-  /** For each level that reads: until when the others wait for it. */
+  /** The classes that are reading, each with the time until which the others wait for it. */
   readonly #searching = new Map<PriorityClass, number>();
-  /** The records that count for the present choice. */
+  /** The current choice of a job waits only for records below `endOffset`. */
   #choice = { endOffset: 0, untilMs: -Infinity, isOpen: false };
   #leaseCount = 0;
 
@@ -62,39 +68,40 @@ export class Backlog {
   }
 
   close(): void {
-    this.#survey?.close();
+    this.#scanner?.close();
     this.#searching.clear();
-    for (const level of this.#levels) level.close();
+    for (const priorityClass of this.#classes) priorityClass.close();
   }
 
-  /** Finds all jobs again, by the queue's settings `order` and `priorities`. */
+  /** Rebuilds the priority classes from the queue's `order` and `priorities` settings. */
   reorder(leases: Iterable<Lease>): void {
     const { priorities = false } = this.#parts.queue.settings;
     this.close();
-    this.#levels = (priorities ? priorityRanks : [undefined]).map(
-      (level) => new PriorityClass(this.#parts, level, this.#freeFrom),
+    this.#classes = (priorities ? priorityRanks : [undefined]).map(
+      (rank) => new PriorityClass(this.#parts, rank, this.#freeFrom),
     );
-    this.#survey = priorities ? new PriorityScanner(this.#parts, this.#levels) : undefined;
+    this.#scanner = priorities ? new PriorityScanner(this.#parts, this.#classes) : undefined;
     for (const lease of leases) this.hold(lease, 1);
-    this.#loading = this.#load(this.#levels);
+    this.#loading = this.#load(this.#classes);
     this.#parts.tasks.start("parked", async () => this.#whenLoaded());
   }
 
-  async #load(levels: readonly PriorityClass[]): Promise<void> {
+  async #load(classes: readonly PriorityClass[]): Promise<void> {
     const { queue, clock, onChange } = this.#parts;
     await Promise.resolve();
     let count = 0;
     for (const page of queue.jobs.pageNumbers()) {
-      if (levels !== this.#levels) return;
-      // A timetable knows only when a page is due.
+      if (classes !== this.#classes) return;
+      // `DueTimes` tracks delayed jobs by page, so it needs only the earliest ones.
       const jobs = queue.jobs.earliestIn(page);
-      for (const job of jobs) levels.find((level) => level.has(job))?.follow(job.offset, job);
+      for (const job of jobs)
+        classes.find((priorityClass) => priorityClass.has(job))?.follow(job.offset, job);
       count += jobs.length + 1;
       if (count < turnJobsMax) continue;
       count = 0;
       await nextTurn(clock);
     }
-    if (levels === this.#levels) this.#loading = undefined;
+    if (classes === this.#classes) this.#loading = undefined;
     onChange();
   }
 
@@ -102,17 +109,17 @@ export class Backlog {
     while (this.#loading !== undefined) await this.#loading;
   }
 
-  /** True while the table is too large for this queue to read on. */
+  /** True while this queue has stopped reading new jobs, because the queue table is too large. */
   get isStalled(): boolean {
-    return this.#levels.some(({ isStalled }) => isStalled);
+    return this.#classes.some(({ isStalled }) => isStalled);
   }
 
   /** True while old jobs start before urgent ones, because they keep the table large. */
   get isCrowded(): boolean {
-    return this.#levels.length > 1 && this.#parking.fullness > 1 / 2;
+    return this.#classes.length > 1 && this.#parking.fullness > 1 / 2;
   }
 
-  /** True while a level reads. A job that starts meanwhile may pass a more urgent one. */
+  /** True while a class is reading. A job that starts meanwhile may overtake a more urgent one. */
   get isSearching(): boolean {
     return this.#searching.size > 0;
   }
@@ -120,12 +127,12 @@ export class Backlog {
   /** Call this once every lease is known. */
   freeAll(): void {
     this.#freeFrom = undefined;
-    for (const level of this.#levels) level.freeAll();
+    for (const priorityClass of this.#classes) priorityClass.freeAll();
   }
 
   /** Call this when a lease has begun (1) or ended (-1). */
   hold({ offset, key, hash }: Lease, change: 1 | -1): void {
-    for (const { lines } of this.#levels) {
+    for (const { lines } of this.#classes) {
       if (key !== undefined) lines.hold(key, change);
       else if (hash !== noKey) lines.holdHash(hash, change);
     }
@@ -134,12 +141,12 @@ export class Backlog {
   }
 
   /**
-   * True if the end of a lease may set a job free that comes before `first`. The levels have read
-   * that far, so their lines have every such job.
+   * True if ending a lease may unblock a job that should start before `first`. The classes have
+   * read that far, so their `ReadyJobs` know every such job.
    */
   holdsUpBetter({ offset, key, hash }: Lease, first: KeyedJob): boolean {
     if (key === undefined) return hash !== noKey;
-    for (const { level, lines } of this.#levels) {
+    for (const { level, lines } of this.#classes) {
       const next = lines.behind({ offset, key });
       if (level === first.level) return next < first.offset;
       if (next < Infinity) return true;
@@ -148,43 +155,43 @@ export class Backlog {
   }
 
   #offer(offset: number): void {
-    for (const { lines } of this.#levels) lines.offer(offset);
+    for (const { lines } of this.#classes) lines.offer(offset);
   }
 
   /** Call this when the table has changed a job. @param heldKey Its key, if a lease has it. */
   follow(offset: number, heldKey?: KeyId): void {
     const job = this.#parts.queue.jobs.parked(offset);
-    for (const level of this.#levels)
-      level.follow(offset, job && level.has(job) ? job : undefined, heldKey);
+    for (const priorityClass of this.#classes)
+      priorityClass.follow(offset, job && priorityClass.has(job) ? job : undefined, heldKey);
   }
 
   /** Call this when a trim has skipped jobs. */
   trimmed(startOffset: number): void {
-    for (const level of this.#levels) level.trimmed(startOffset);
+    for (const priorityClass of this.#classes) priorityClass.trimmed(startOffset);
   }
 
   /** As in `PriorityClass`. @returns The time until the next call is needed. */
   wake(): number {
     let leftMs = Infinity;
-    for (const level of this.#levels)
+    for (const priorityClass of this.#classes)
       leftMs = Math.min(
         leftMs,
-        level.wake((offsets) => void this.#dropOld(offsets)),
+        priorityClass.wake((offsets) => void this.#dropOld(offsets)),
       );
-    if (this.#survey === undefined) return leftMs;
-    this.#survey.follow();
+    if (this.#scanner === undefined) return leftMs;
+    this.#scanner.follow();
     if (!this.#choice.isOpen) this.#choice.untilMs = -Infinity;
     this.#choice.isOpen = false;
     const nowMs = this.#parts.clock.now();
-    for (const [level, untilMs] of this.#searching) {
+    for (const [priorityClass, untilMs] of this.#searching) {
       // If no worker has asked since its read has ended, the next search gets the whole time.
-      if (!level.isReading) this.#searching.delete(level);
+      if (!priorityClass.isReading) this.#searching.delete(priorityClass);
       else if (untilMs > nowMs) leftMs = Math.min(leftMs, untilMs - nowMs);
     }
     return leftMs;
   }
 
-  /** Jobs that are still dead afterwards are tried again a second later. */
+  /** Drops expired dead jobs. If some remain, it tries again a second later. */
   async #dropOld(all: readonly number[]): Promise<void> {
     const { clock, queue, onChange } = this.#parts;
     const offsets = all.filter((offset) => !this.#changing.has(offset));
@@ -239,7 +246,7 @@ export class Backlog {
 
   get #scanFrom(): number {
     if (this.#freeFrom !== undefined) return 0;
-    return Math.min(...this.#levels.map(({ next }) => next.offset));
+    return Math.min(...this.#classes.map(({ next }) => next.offset));
   }
 
   /** True if `scan` may wait for the bucket. */
@@ -251,7 +258,7 @@ export class Backlog {
   /** The job to start next. If it has to be read first, starts that and returns undefined. */
   get first(): KeyedJob | undefined {
     if (this.#loading !== undefined) return undefined;
-    return this.#levels.length === 1 ? this.#levels[0]?.first : this.#choose();
+    return this.#classes.length === 1 ? this.#classes[0]?.first : this.#choose();
   }
 
   #choose(): KeyedJob | undefined {
@@ -264,26 +271,30 @@ export class Backlog {
     const wantsOldest =
       this.isCrowded && (this.#leaseCount % 2 === 0 || this.#parking.fullness >= 1);
     let best: KeyedJob | undefined;
-    for (const level of this.#levels) {
-      const job = level.first;
-      this.#choice.isOpen = this.#mustAwait(level, job, nowMs);
+    for (const priorityClass of this.#classes) {
+      const job = priorityClass.first;
+      this.#choice.isOpen = this.#mustAwait(priorityClass, job, nowMs);
       if (this.#choice.isOpen) return undefined;
       if (job === undefined || job.offset > (best?.offset ?? Infinity)) continue;
-      best = { offset: job.offset, key: job.key, level: level.level };
+      best = { offset: job.offset, key: job.key, level: priorityClass.level };
       if (!wantsOldest) break;
     }
     return best;
   }
 
-  /** A stalled level lets the others run, because only their jobs can raise the floor. */
-  #mustAwait(level: PriorityClass, found: KeyedJob | undefined, nowMs: number): boolean {
-    if (found !== undefined || level.isStalled || level.unknownFrom >= this.#choice.endOffset) {
-      this.#searching.delete(level);
+  /** Nobody waits for a stalled class, because only the other classes' jobs can raise the floor. */
+  #mustAwait(priorityClass: PriorityClass, found: KeyedJob | undefined, nowMs: number): boolean {
+    if (
+      found !== undefined ||
+      priorityClass.isStalled ||
+      priorityClass.unknownFrom >= this.#choice.endOffset
+    ) {
+      this.#searching.delete(priorityClass);
       return false;
     }
-    // Levels that stand before the same unreadable record share one wait.
+    // Classes that are stuck at the same unreadable record share one deadline.
     const untilMs = Math.min(nowMs + searchMsMax, ...this.#searching.values());
-    this.#searching.set(level, untilMs);
+    this.#searching.set(priorityClass, untilMs);
     return nowMs < untilMs;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Checks the values in calls about queues, whichever protocol has brought them. Each function
- * throws a ProglogError `invalid-request` that names the field.
+ * Validates queue requests, for all protocols. Each function throws a ProglogError
+ * `invalid-request` that names the field.
  */
 import { progressText } from "../../common/api/job-options.js";
 import type * as api from "../../common/api/queues.js";

@@ -1,6 +1,6 @@
 /**
- * Counts the jobs of a queue in each state, from its table and the leases in force. It keeps
- * nothing between two calls, so looking at a queue never changes which job is next.
+ * Counts a queue's jobs by state, from the queue table and the current leases. It keeps no state
+ * between calls, so inspecting a queue never changes which job is next.
  */
 import type { QueueCounts } from "../../common/api/queues.js";
 import type { Queue } from "../../state-machine/queues/queue-table.js";
@@ -50,7 +50,7 @@ async function firstOpenAtMs(
 ): Promise<number> {
   let offset = jobs.floor;
   while (held.has(offset)) offset = jobs.nextOpen(offset + 1);
-  // Metrics ask all the time, so they get the age of an evicted job's segment, and cost no request.
+  // Metrics call this often. For an evicted job, use its segment's time to avoid a bucket request.
   const evicted = reader.isCold(log, offset) ? replica.logs.at(log).evicted.at(offset) : undefined;
   if (evicted !== undefined) return evicted.stored.firstMs;
   for await (const [record] of reader.records(log, [offset])) {

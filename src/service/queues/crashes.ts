@@ -4,8 +4,8 @@
  * A job whose lease has expired is a suspect. Its last attempt runs alone (isolation.ts), so no
  * other job's crash makes it dead. Leases that are lost with their leader take two more steps:
  *
- * 1. A worker of an earlier term stays silent. Nobody knows what it held, so this leader notes the
- *    older jobs in the table before it gives them out.
+ * 1. A worker of an earlier term stays silent. Nobody knows what it held, so this leader stores the
+ *    leases of older jobs in the table ("notes" them) before it sends those jobs.
  * 2. If that happens again, the next leader lets the noted leases expire (holders.ts). Their jobs
  *    lose an attempt, but only a suspect loses its last one.
  *
@@ -27,13 +27,13 @@ export interface CrashesParts extends Pick<BacklogParts, "replica" | "queue" | "
 export const expiryError = "The worker's lease has expired.";
 export const crashError =
   "The worker was lost together with the leader. Its process may have crashed.";
-/** The jobs that a lost worker held are the oldest, so a long backlog needn't be noted whole. */
+/** Limits the noted leases. A lost worker held the oldest jobs, so later ones need no notes. */
 const notesMax = 10_000;
 
 export class Crashes {
   readonly #parts: CrashesParts;
   /** A lost worker may have held the jobs below this offset. */
-  #doubtfulTo = 0;
+  #maybeHeldTo = 0;
   #notesLeft = 0;
 
   constructor(parts: CrashesParts) {
@@ -44,7 +44,7 @@ export class Crashes {
   workerLost(): void {
     const { replica, queue } = this.#parts;
     if (replica.formats.applied < formatFor.notedJobs) return;
-    this.#doubtfulTo = replica.logs.boundsOf(queue.log).endOffset;
+    this.#maybeHeldTo = replica.logs.boundsOf(queue.log).endOffset;
     this.#notesLeft = notesMax;
   }
 
@@ -63,10 +63,15 @@ export class Crashes {
     return attempt >= attemptsMax && this.isSuspect(offset);
   }
 
-  /** Notes those of a worker's new leases that need it. @returns Undefined if none does. */
+  /**
+   * Stores a worker's new leases in the table, for suspects and for jobs that a lost worker may
+   * have held.
+   *
+   * @returns Undefined if there are none.
+   */
   note(worker: Worker, leases: readonly Lease[]): Promise<unknown> | undefined {
     const { queue, change } = this.#parts;
-    const to = this.#notesLeft > 0 ? this.#doubtfulTo : 0;
+    const to = this.#notesLeft > 0 ? this.#maybeHeldTo : 0;
     if (to === 0 && queue.jobs.parkedCount === 0) return undefined;
     const noted = leases
       .filter(({ offset }) => offset < to || this.isSuspect(offset))
@@ -76,7 +81,7 @@ export class Crashes {
     return change({ type: "note", queue: queue.queue, worker: worker.id, noted }, noted.length);
   }
 
-  /** Takes back the notes of jobs that were given back, so that a crash costs them no attempt. */
+  /** Deletes the notes of released jobs, so that a later crash doesn't cost them an attempt. */
   tidy(): void {
     const { queue, holders, tasks, change } = this.#parts;
     if (queue.noted.size === 0 || !holders.areKnown || tasks.has("notes")) return;

@@ -1,5 +1,6 @@
 /**
- * Gives out and settles the jobs of one queue, for one term of its leader.
+ * Leases the jobs of one queue to workers, and records their outcomes. A dispatcher lasts for one
+ * term of its leader.
  *
  * Invariant: the leader confirms that it still leads after it has granted or renewed a lease, and
  * before it says so. Any later leader therefore starts after that, and waits for the whole lease.
@@ -56,25 +57,27 @@ export interface DispatcherParts extends Pick<
   readonly confirmLead: () => Promise<void>;
 }
 
-/** How often a queue asks again while a job must run alone. */
+/** How often the dispatcher checks again while a job must run alone. */
 const isolationMs = 100;
-/** How long a pause waits for workers to start or give back their jobs, and how often it looks. */
+/** How long pausing a queue waits for workers to start or release jobs, and its poll interval. */
 const pausing = { waitMs: 1000, lookMs: 10 };
 /**
- * If a last attempt finds no new call, `count` old ones are ended, so that their workers call
- * again. That is repeated after `againMs`.
+ * A last attempt may only go to a new call (attempts.ts). If there is none, `count` old calls are
+ * ended, so that their workers call again. That is repeated after `againMs`.
  */
 const newCall = { count: 16, againMs: 100 };
 /** Maximum number of jobs that a queue gives out in one turn of the event loop. */
 const pumpJobsMax = 5000;
 /** Maximum number of a call's finished jobs that are compared with each job that it could get. */
 const comparedMax = 32;
-/** If an answer has taken this share of its leases' time, they begin again. */
+/**
+ * If preparing a response takes more than this fraction of the lease time, its leases are renewed.
+ */
 const slowAnswerShare = 1 / 10;
-/** The pause after an entry has failed. */
+/** The delay before a failed proposal is retried. */
 const retryMs = 1000;
-/** The time may be corrected, so a due time is checked at least this often. */
-const lookMsMax = 60_000;
+/** The cluster's time may be corrected, so a due time is rechecked at least this often. */
+const wakeMsMax = 60_000;
 
 export class Dispatcher {
   readonly queue: Queue;
@@ -91,17 +94,17 @@ export class Dispatcher {
   readonly #watchers = new Map<number | undefined, Set<() => void>>();
   readonly #waiting = new WaitingCalls();
   /** Jobs that were taken back from an old call, because they have only one attempt. */
-  readonly #singles = new Set<number>();
+  readonly #singleAttemptJobs = new Set<number>();
   readonly #unsubscribe: () => void;
   readonly #onClose: () => void;
-  /** The queue's settings and its number of skipped jobs, when it last changed. */
+  /** The queue's settings and counters as of the last `#queueChanged`, to detect what changed. */
   #seen: Pick<Queue, "settings" | "skipped" | "erased">;
   /** Why the dispatcher has closed. */
   #ended: ProglogError | undefined;
   #isPumpDue = false;
   #timer: Timer | undefined;
   /** When the timer fires, by the monotonic clock. */
-  #lookAtMs = Infinity;
+  #wakeAtMs = Infinity;
 
   constructor(parts: DispatcherParts, queue: Queue, onClose: () => void) {
     this.#onClose = onClose;
@@ -123,7 +126,7 @@ export class Dispatcher {
       onLost: () => this.#crashes.workerLost(),
       onKnown: () => {
         this.backlog.freeAll();
-        this.#tell(undefined);
+        this.#notify(undefined);
         this.#pumpSoon();
       },
     });
@@ -136,7 +139,7 @@ export class Dispatcher {
       offset === undefined ? this.#queueChanged() : this.#jobChanged(offset, isCancelled);
     this.#unsubscribe = parts.replica.onApplied(() => this.#logChanged(), queue.log);
     if (this.holders.areKnown) this.backlog.freeAll();
-    else this.#lookAt(parts.clock.now());
+    else this.#wakeAt(parts.clock.now());
   }
 
   /** Ends all calls with this error. */
@@ -147,7 +150,7 @@ export class Dispatcher {
     this.isolation.close(this.holders.leases.values());
     this.backlog.close();
     for (const lease of this.holders.leases.values()) this.parts.progress.delete(lease);
-    for (const offset of this.#watchers.keys()) this.#tell(offset);
+    for (const offset of this.#watchers.keys()) this.#notify(offset);
     this.#unsubscribe();
     this.#onClose();
     this.#timer?.cancel();
@@ -179,13 +182,13 @@ export class Dispatcher {
    */
   async until(offset: number | undefined, holds: () => boolean, limits: WaitLimits): Promise<void> {
     const subscribe = (end: () => void): (() => void) => {
-      const look = (): void => {
+      const check = (): void => {
         if (this.#ended !== undefined || holds()) end();
       };
       const watchers = this.#watchers.get(offset) ?? new Set();
-      this.#watchers.set(offset, watchers.add(look));
+      this.#watchers.set(offset, watchers.add(check));
       return () => {
-        if (watchers.delete(look) && watchers.size === 0) this.#watchers.delete(offset);
+        if (watchers.delete(check) && watchers.size === 0) this.#watchers.delete(offset);
       };
     };
     this.#checkOpen();
@@ -194,12 +197,12 @@ export class Dispatcher {
     this.#checkOpen();
   }
 
-  #tell(offset: number | undefined): void {
-    for (const look of this.#watchers.get(offset) ?? []) look();
+  #notify(offset: number | undefined): void {
+    for (const check of this.#watchers.get(offset) ?? []) check();
   }
 
   #logChanged(): void {
-    // While timestamps are ahead, a delay counts from when the job is read. So that can't wait.
+    // While timestamps are ahead of the clock, a delay starts when its job is read. So read now.
     if (this.parts.replica.timestampsAheadMs > 0) this.backlog.scan().catch(() => undefined);
     this.#pumpSoon();
   }
@@ -208,7 +211,7 @@ export class Dispatcher {
     const lease = this.holders.leases.get(offset);
     this.backlog.follow(offset, lease?.key);
     this.isolation.putBack(offset);
-    this.#singles.delete(offset);
+    this.#singleAttemptJobs.delete(offset);
     this.events.jobChanged(offset);
     if (lease !== undefined && isCancelled) {
       lease.over = "cancelled";
@@ -219,7 +222,7 @@ export class Dispatcher {
       // An append has finished the job. Other entries end their leases themselves.
       this.holders.end(lease);
     }
-    if (this.#watchers.size > 0) this.#tell(offset);
+    if (this.#watchers.size > 0) this.#notify(offset);
     this.#pumpSoon();
   }
 
@@ -234,17 +237,17 @@ export class Dispatcher {
     this.#seen = { settings, skipped, erased };
     if (skipped > before.skipped && erased === before.erased) {
       this.backlog.trimmed(replica.logs.boundsOf(log).startOffset);
-      this.#singles.clear();
+      this.#singleAttemptJobs.clear();
       const count = skipped - before.skipped;
       logger.warn({ log: replica.state.logTable.nameOf(log), queue: name, count }, "jobs-skipped");
     }
     if (skipped > before.skipped || settings !== before.settings) this.isolation.putAllBack();
     // A trim finishes jobs, and so may the queue's first options.
-    for (const offset of this.#watchers.keys()) this.#tell(offset);
+    for (const offset of this.#watchers.keys()) this.#notify(offset);
     const { order, priorities = false } = before.settings;
     if (settings.order !== order || (settings.priorities ?? false) !== priorities)
       this.backlog.reorder(this.holders.leases.values());
-    if (settings.leaseMs < before.settings.leaseMs) this.#lookAt(this.parts.clock.now());
+    if (settings.leaseMs < before.settings.leaseMs) this.#wakeAt(this.parts.clock.now());
     this.#pumpSoon();
   }
 
@@ -253,7 +256,7 @@ export class Dispatcher {
     if (change > 0) this.isolation.began(lease, this.#crashes.mustRunAlone(offset, attempt));
     else this.isolation.ended(lease);
     this.backlog.hold(lease, change);
-    this.#lookAt(change > 0 ? untilMs : this.parts.clock.now() + idleMsMax);
+    this.#wakeAt(change > 0 ? untilMs : this.parts.clock.now() + idleMsMax);
     if (change > 0) return;
     this.parts.progress.delete(lease);
     this.#pumpSoon();
@@ -271,14 +274,14 @@ export class Dispatcher {
   #pump(): void {
     if (this.#waiting.size > 0 && !this.queue.settings.paused) this.#giveOut();
     if (this.#waiting.size > 0 && this.isolation.isWaiting)
-      this.#lookAt(this.parts.clock.now() + isolationMs);
+      this.#wakeAt(this.parts.clock.now() + isolationMs);
     this.#crashes.tidy();
-    this.#lookAt(this.#throttle.tidy());
+    this.#wakeAt(this.#throttle.tidy());
     const dueMs = this.backlog.wake();
-    if (dueMs < Infinity) this.#lookAt(this.parts.clock.now() + Math.min(dueMs, lookMsMax));
+    if (dueMs < Infinity) this.#wakeAt(this.parts.clock.now() + Math.min(dueMs, wakeMsMax));
   }
 
-  /** Gives the jobs that may start to the waiting calls, one to each in turn. */
+  /** Distributes the ready jobs among the waiting calls, round-robin. */
   #giveOut(): void {
     const nowMs = this.parts.clock.now();
     const { isolation } = this;
@@ -294,11 +297,11 @@ export class Dispatcher {
       const { worker } = call;
       const job = count < countMax ? this.#firstFor(countMax - count) : undefined;
       if (job === undefined) break;
-      if (this.#freesBetter(call, job)) continue;
+      if (this.#mayUnblockEarlierJob(call, job)) continue;
       const next = this.#nextAttemptOf(job.offset);
       const isAlone = this.#crashes.mustRunAlone(job.offset, next.attempt);
       if (!(isAlone ? isolation.mayStartAlone(worker) : isolation.mayStart(worker))) {
-        this.#lookAt(nowMs + isolationMs);
+        this.#wakeAt(nowMs + isolationMs);
         continue;
       }
       const risks = risksOf(call, nowMs);
@@ -315,14 +318,17 @@ export class Dispatcher {
     }
     if (this.#throttle.isOn) this.#throttle.started(count);
     if (old.length > 0 && (count === countMax || this.backlog.first === undefined)) old = [];
-    if (old.length > 0) this.#lookAt(nowMs + newCall.againMs);
+    if (old.length > 0) this.#wakeAt(nowMs + newCall.againMs);
     for (const { end } of old.slice(-newCall.count)) end();
     for (const { end } of served) end();
-    if (count === pumpJobsMax) this.#lookAt(nowMs);
+    if (count === pumpJobsMax) this.#wakeAt(nowMs);
   }
 
-  /** True if a call should wait for its own commit, which may set a more urgent job free. */
-  #freesBetter({ worker, done }: Waiting, job: KeyedJob): boolean {
+  /**
+   * True if a call should wait until its finished jobs are committed, because that may unblock a
+   * job that comes before this one.
+   */
+  #mayUnblockEarlierJob({ worker, done }: Waiting, job: KeyedJob): boolean {
     return done.some((text) => {
       const lease = worker.leases.get(text);
       return lease?.settling !== undefined && this.backlog.holdsUpBetter(lease, job);
@@ -334,12 +340,12 @@ export class Dispatcher {
     const { attempts = 0, attemptsMax = settings.attempts, error } = jobs.parked(offset) ?? {};
     return {
       attempt: attempts + 1,
-      attemptsMax: this.#singles.has(offset) ? 1 : attemptsMax,
+      attemptsMax: this.#singleAttemptJobs.has(offset) ? 1 : attemptsMax,
       error,
     };
   }
 
-  /** The next job, without those that must run alone while no worker is free. */
+  /** The next job to lease. Skips those that must run alone if no worker can run them now. */
   #firstFor(wanted: number): KeyedJob | undefined {
     let asking: Worker[] | undefined;
     for (let job = this.#newest.first(wanted); job; job = this.#newest.first(wanted)) {
@@ -360,19 +366,19 @@ export class Dispatcher {
       await sleep(clock, pausing.lookMs);
   }
 
-  #lookAt(atMs: number): void {
-    if (atMs >= this.#lookAtMs || this.#ended !== undefined) return;
+  #wakeAt(atMs: number): void {
+    if (atMs >= this.#wakeAtMs || this.#ended !== undefined) return;
     const { clock } = this.parts;
     this.#timer?.cancel();
-    this.#lookAtMs = atMs;
+    this.#wakeAtMs = atMs;
     this.#timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
-      this.#lookAtMs = Infinity;
+      this.#wakeAtMs = Infinity;
       const { expired, nextMs } = this.holders.expire(
         (worker) => this.#waiting.get(worker) !== undefined,
       );
       const failures = expired.map((lease) => [lease, lease.isLost ? crash : expiry] as const);
-      this.#fail(failures).catch(() => this.#lookAt(clock.now() + retryMs));
-      this.#lookAt(nextMs);
+      this.#fail(failures).catch(() => this.#wakeAt(clock.now() + retryMs));
+      this.#wakeAt(nextMs);
       this.#pump();
     });
   }
@@ -413,7 +419,7 @@ export class Dispatcher {
     const leftMs = leases.map(({ untilMs }) => Math.floor(untilMs - grantedMs + 0.001));
     const leaseMs = Math.min(this.queue.settings.leaseMs, ...leftMs);
     worker.heardMs = clock.now();
-    this.#lookAt(worker.heardMs + Math.min(leaseMs, idleMsMax));
+    this.#wakeAt(worker.heardMs + Math.min(leaseMs, idleMsMax));
     let jobs: api.LeasedJob[] = [];
     try {
       // A thousand workers may get their jobs at the same moment.
@@ -429,19 +435,19 @@ export class Dispatcher {
       ]);
       this.#checkOpen();
       const isSlow = read.length > 0 && clock.now() - grantedMs > slowAnswerShare * leaseMs;
-      const time = isSlow ? await this.#beginAgain(worker, leases) : { grantedMs, leaseMs };
+      const time = isSlow ? await this.#renewLeases(worker, leases) : { grantedMs, leaseMs };
       signal?.throwIfAborted();
       jobs = read.filter(({ lease: text }) => {
         const lease = this.holders.held(worker, text);
         return lease !== undefined && lease.over === undefined;
       });
       const cancelled = this.holders.tellCancelled(worker);
-      const news = {
+      const extras = {
         ...(cancelled.length > 0 && { cancelled }),
         ...(this.#throttle.isOn && { isLimited: true }),
       };
       const waitedMs = Math.floor(time.grantedMs - startMs);
-      return { jobs, leaseMs: time.leaseMs, waitedMs, turn, ...news };
+      return { jobs, leaseMs: time.leaseMs, waitedMs, turn, ...extras };
     } finally {
       const given = new Set(jobs.map(({ record }) => record.offset));
       const startedAtMs = Math.floor(replica.nowMs());
@@ -455,8 +461,8 @@ export class Dispatcher {
     }
   }
 
-  /** Gives leases back the time that their answer has waited for the disk. @throws ProglogError */
-  async #beginAgain(
+  /** Renews leases whose response was delayed, such as by a slow disk. @throws ProglogError */
+  async #renewLeases(
     worker: Worker,
     leases: readonly Lease[],
   ): Promise<{ readonly grantedMs: number; readonly leaseMs: number }> {
@@ -474,7 +480,7 @@ export class Dispatcher {
   ): Promise<Waiting | undefined> {
     const { clock } = this.parts;
     const { max, holding } = request;
-    // The worker must hear soon that its jobs are finished.
+    // Don't long-poll if the call also finishes jobs, because the worker waits for that result.
     const waitMs = request.done === undefined ? (request.waitMs ?? 0) : 0;
     if (!this.holders.has(worker)) return undefined;
     if (holding !== undefined) this.holders.report(worker, holding);
@@ -510,7 +516,7 @@ export class Dispatcher {
     return call;
   }
 
-  /** Resolves when no read is under way. */
+  /** Resolves when none of the queue's background tasks, such as reads, is running. */
   async #whenRead(): Promise<void> {
     while (this.#tasks.any !== undefined) {
       await this.#tasks.any;
@@ -518,17 +524,20 @@ export class Dispatcher {
     }
   }
 
-  /** The jobs for an answer. Only its record shows that a job's first attempt is its last. */
+  /**
+   * Reads the jobs for a response. If the call is old, omits the jobs whose records show that they
+   * have only one attempt.
+   */
   async #jobsOf(leases: readonly Lease[], leaseMs: number): Promise<api.LeasedJob[]> {
     const { reader, clock } = this.parts;
     const jobs = await jobsOf({ reader, clock, queue: this.queue }, leases, leaseMs);
     const late = leases.filter(needsNewCall);
-    if (late.length === 0 || !this.#knowsRules) return jobs;
-    for (const { offset } of late) this.#singles.add(offset);
-    return jobs.filter(({ record }) => !this.#singles.has(record.offset));
+    if (late.length === 0 || !this.#supportsJobOptions) return jobs;
+    for (const { offset } of late) this.#singleAttemptJobs.add(offset);
+    return jobs.filter(({ record }) => !this.#singleAttemptJobs.has(record.offset));
   }
 
-  get #knowsRules(): boolean {
+  get #supportsJobOptions(): boolean {
     return this.parts.replica.formats.applied >= formatFor.jobOptions;
   }
 
@@ -584,7 +593,7 @@ export class Dispatcher {
   }
 
   /**
-   * Ends leases with entries. If an entry fails, its leases go on.
+   * Proposes the changes that end these leases. If a proposal fails, its leases stay valid.
    *
    * @param needsRecords True if the change needs the records of leases from earlier terms.
    */
@@ -608,7 +617,7 @@ export class Dispatcher {
         },
         (error: unknown) => {
           for (const lease of some) lease.settling = undefined;
-          this.#lookAt(this.parts.clock.now() + retryMs);
+          this.#wakeAt(this.parts.clock.now() + retryMs);
           throw error;
         },
       );
@@ -637,7 +646,7 @@ export class Dispatcher {
         lease.attempt,
         afterFailure(lease, present(byLease.get(lease), "a failed lease has a failure"), {
           settings: this.queue.settings,
-          rules: this.#knowsRules ? lease.rules : undefined,
+          rules: this.#supportsJobOptions ? lease.rules : undefined,
           parked: this.queue.jobs.parked(lease.offset),
           isSuspect: this.#crashes.isSuspect(lease.offset),
           keptLease: this.events.isOn ? lease.text : undefined,
@@ -647,7 +656,7 @@ export class Dispatcher {
       ]),
       ...this.events.ofLeases(leases, byLease),
     });
-    return this.#settle([...byLease.keys()], changeOf, this.#knowsRules);
+    return this.#settle([...byLease.keys()], changeOf, this.#supportsJobOptions);
   }
 }
 

@@ -1,8 +1,8 @@
 /**
- * When the parked jobs of one level are due, and when its dead jobs are dropped.
+ * Tracks when the parked jobs of one priority class are due, and when its dead jobs expire.
  *
- * A million jobs can be delayed, or become due at once. So the timetable knows only the pages of
- * such jobs (state-machine/queues/job-pages.ts), and the backlog fetches a page when it needs jobs.
+ * A million jobs can be delayed, or become due at once. So they are tracked only by page
+ * (state-machine/queues/job-pages.ts), and the backlog fetches a page when it needs jobs.
  *
  * Invariant: every parked job that was due at the last `wake` has been fetched, or is in a due
  * page. So jobs that are due together start in the order of their offsets.
@@ -19,7 +19,7 @@ import { JobValues } from "./job-values.js";
 /** Maximum number of pages and retries that become due in one turn of the event loop. */
 const wakeCountMax = 5000;
 
-/** The time at which the first job of a page is due that hasn't been fetched. */
+/** The earliest due time among a page's unfetched jobs. */
 interface PageTime {
   readonly page: number;
   readonly atMs: number;
@@ -32,10 +32,10 @@ export class DueTimes {
   #wokenMs: number;
   /** The retries that aren't due, with their times. */
   readonly #early = new JobValues();
-  /** By page. The job may have been cancelled since. */
+  /** Each page's next due time. The job with that time may have been cancelled since. */
   readonly #pageTimes = new Map<number, PageTime>();
   /** The values of `#pageTimes`. */
-  readonly #coming: Heap<PageTime>;
+  readonly #upcoming: Heap<PageTime>;
   /** For each due page: the earliest time of its jobs that haven't been fetched. */
   readonly #dueSinceMs = new Map<number, number>();
   readonly #duePages = new Heap<number>(
@@ -50,20 +50,20 @@ export class DueTimes {
     this.#isOwn = isOwn;
     this.#wokenMs = nowMs;
     const { jobs } = queue;
-    const isAwaited = (item: PageTime): boolean => {
+    const isScheduled = (item: PageTime): boolean => {
       if (!jobs.hasPage(item.page)) this.#pageTimes.delete(item.page);
       return this.#pageTimes.get(item.page) === item;
     };
-    this.#coming = new Heap(({ atMs }) => atMs, isAwaited);
+    this.#upcoming = new Heap(({ atMs }) => atMs, isScheduled);
   }
 
-  /** Notes what a job is now. @param job undefined if it is finished. */
+  /** Records a job's new state. @param job undefined if it is finished. */
   follow(offset: number, job: ParkedJob | undefined): void {
     this.#early.take(offset);
     this.#dead.take(offset);
     if (job === undefined) return;
     if (job.state === "dead") this.#dead.set(offset, job.atMs);
-    else if (job.state !== "retry") this.#await(pageOf(offset), dueMsOf(job));
+    else if (job.state !== "retry") this.#schedule(pageOf(offset), dueMsOf(job));
     else if (job.atMs > this.#wokenMs) this.#early.set(offset, job.atMs);
   }
 
@@ -74,10 +74,10 @@ export class DueTimes {
 
   /** Makes a page due, so that all its due jobs are fetched again. */
   recheck(page: number): void {
-    this.#await(page, 0);
+    this.#schedule(page, 0);
   }
 
-  #await(page: number, atMs: number): void {
+  #schedule(page: number, atMs: number): void {
     if (atMs <= this.#wokenMs) {
       const sinceMs = this.#dueSinceMs.get(page);
       this.#dueSinceMs.set(page, Math.min(sinceMs ?? atMs, atMs));
@@ -85,7 +85,7 @@ export class DueTimes {
     } else if (atMs < (this.#pageTimes.get(page)?.atMs ?? Infinity)) {
       const time = { page, atMs };
       this.#pageTimes.set(page, time);
-      this.#coming.push(time);
+      this.#upcoming.push(time);
     }
   }
 
@@ -99,18 +99,18 @@ export class DueTimes {
     return dueMsOf(job) <= this.#wokenMs;
   }
 
-  /** Moves on to this time. @returns True if jobs may have become due. */
+  /** Advances to this time. @returns True if jobs may have become due. */
   wake(nowMs: number, onRetryDue: (offset: number) => void): boolean {
     this.#wokenMs = nowMs;
     const retries = this.#early.takeUpTo(nowMs, wakeCountMax);
     for (const offset of retries) onRetryDue(offset);
     let count = retries.length;
     for (; count < wakeCountMax; count += 1) {
-      const item = this.#coming.peek();
+      const item = this.#upcoming.peek();
       if (item === undefined || item.atMs > nowMs) break;
-      this.#coming.pop();
+      this.#upcoming.pop();
       this.#pageTimes.delete(item.page);
-      this.#await(item.page, item.atMs);
+      this.#schedule(item.page, item.atMs);
     }
     return count > 0;
   }
@@ -120,7 +120,7 @@ export class DueTimes {
     return this.#dueAtMs <= this.#wokenMs;
   }
 
-  /** True if jobs have become due since the last `wake`. It asks for the time only if it must. */
+  /** True if jobs have become due since the last `wake`. Reads the clock only if necessary. */
   isBehind(time: { nowMs(): number }): boolean {
     const atMs = this.#dueAtMs;
     return atMs < Infinity && atMs <= time.nowMs();
@@ -132,7 +132,7 @@ export class DueTimes {
   }
 
   /**
-   * Returns the due jobs of `firstDuePage` that haven't been fetched yet, and awaits the others.
+   * Returns the unfetched due jobs of `firstDuePage`, and reschedules the page for its later jobs.
    */
   fetch(): number[] {
     const page = this.firstDuePage;
@@ -142,19 +142,19 @@ export class DueTimes {
     this.#dueSinceMs.delete(page);
     for (const job of this.#queue.jobs.parkedIn(page)) {
       if (job.state === "retry" || job.state === "dead" || !this.#isOwn(job)) continue;
-      if (!this.isDue(job)) this.#await(page, job.atMs);
+      if (!this.isDue(job)) this.#schedule(page, job.atMs);
       else if (dueMsOf(job) >= sinceMs) offsets.push(job.offset);
     }
     return offsets;
   }
 
-  /** Returns dead jobs that are older than the queue keeps them, each of them once. */
+  /** Returns the jobs that have been dead for the queue's `deadMs`, each only once. */
   takeExpired(nowMs: number, countMax: number): number[] {
     return this.#dead.takeUpTo(nowMs - this.#queue.settings.deadMs, countMax);
   }
 
   get #dueAtMs(): number {
-    return Math.min(this.#coming.peek()?.atMs ?? Infinity, this.#early.lowestValue);
+    return Math.min(this.#upcoming.peek()?.atMs ?? Infinity, this.#early.lowestValue);
   }
 
   /** When the next job is due or is dropped. */
@@ -163,7 +163,7 @@ export class DueTimes {
   }
 }
 
-/** A parked job that waits is due by every clock. */
+/** A parked job in the state `waiting` is always due, whatever the clock says. */
 function dueMsOf({ state, atMs }: ParkedJob): number {
   return state === "waiting" ? 0 : atMs;
 }

@@ -1,5 +1,6 @@
 /**
- * What the leader puts into an entry, so that the end of an attempt gets its event
+ * Collects the data for job events on the leader: the job's key, its times and its worker. They go
+ * into the entry that ends an attempt, from which the state machine builds the event
  * (state-machine/queues/events.ts).
  *
  * Invariant: no entry gets the key of a finished job, whose erasure may be past its wipe.
@@ -24,9 +25,12 @@ export interface EventFactsParts extends Pick<
   readonly holders: Pick<Holders, "leases">;
 }
 
-/** With events, a change has the jobs' keys, which can be long. Changes still share an entry. */
+/**
+ * Maximum number of jobs in a change with events, which includes their keys. Keys can be long.
+ * Several changes can still share an entry.
+ */
 export const eventJobsMax = 50;
-/** The conditions of an append have 64 KiB in all. */
+/** Limits the key in a job's step, because an append's conditions may total only 64 KiB. */
 const stepKeyBytesMax = 32 * 1024;
 /** About the size of an event without its key and its error. */
 const eventBytes = 256;
@@ -47,7 +51,7 @@ export class EventFacts {
     return typeof this.#parts.queue.settings.events === "string";
   }
 
-  /** Why the queue's log of events can't take them. */
+  /** Why events can't be written to the queue's event log, if they can't. */
   get fault(): EventsFault | undefined {
     const { replica, queue } = this.#parts;
     const { events } = queue.settings;
@@ -56,14 +60,14 @@ export class EventFacts {
     return typeof log === "number" ? undefined : log;
   }
 
-  /** How much of an entry the ends of these leases take, if one without an event takes 1. */
+  /** The weight in an entry of a change that ends these leases. Without events, each weighs 1. */
   weightOf(leases: readonly ReadJob[]): number {
     if (!this.isOn) return leases.length;
     const keyBytes = leases.reduce((sum, { origin }) => sum + (origin?.key?.length ?? 0), 0);
     return leases.length + Math.floor(keyBytes / eventBytes);
   }
 
-  /** For a change that ends these leases. Undefined if they get no events. */
+  /** The event data for a change that ends these leases. Undefined if they get no events. */
   ofLeases(
     leases: readonly Lease[],
     failures?: ReadonlyMap<Lease, Failure>,
@@ -79,7 +83,10 @@ export class EventFacts {
     return withShared(all);
   }
 
-  /** Parks open jobs that are dead. Only a failed attempt has an event, so it fails their first. */
+  /**
+   * Parks jobs that are dead without having run. It records a failed first attempt for each,
+   * because parking alone writes no event.
+   */
   async failUntried(dead: readonly ParkedJob[]): Promise<void> {
     const { queue, change } = this.#parts;
     for (let at = 0; at < dead.length; at += eventJobsMax) {
@@ -95,7 +102,7 @@ export class EventFacts {
     }
   }
 
-  /** Takes disk space for the events of these jobs. @returns False if they get none. */
+  /** Reserves disk space for these jobs' events. @returns False if they get no events. */
   #reserve(jobs: readonly ReadJob[], haveErrors: boolean): boolean {
     if (!this.isOn) return false;
     const errorBytes = haveErrors ? jobs.length * jobErrorBytesMax : 0;
@@ -120,7 +127,7 @@ export class EventFacts {
     return this.#parts.holders.leases.get(offset)?.origin === undefined;
   }
 
-  /** Never rejects. */
+  /** Reads and caches a job's key and timestamp for `ofStep`. Never rejects. */
   async read(offset: number): Promise<void> {
     const job: ReadJob = { offset };
     await readRules(this.#parts, [job]);
@@ -143,7 +150,9 @@ export class EventFacts {
   }
 }
 
-/** Jobs that end together were mostly given out together. Their entry says that only once. */
+/**
+ * Factors out the fields that all jobs share. Jobs that end together were usually leased together.
+ */
 function withShared(all: readonly (AttemptFacts | null)[]): WithFacts {
   const common = <Name extends keyof AttemptFacts>(name: Name): AttemptFacts[Name] | undefined =>
     all.every((one) => one?.[name] === all[0]?.[name]) ? all[0]?.[name] : undefined;

@@ -1,6 +1,6 @@
 /**
- * Which log a queue may name in its setting `events`.
- * A log serves one other log, so that an erasure there removes no other log's events.
+ * Validates the log that a queue names in its `events` setting. An event log serves the queues of
+ * only one log, so that an erasure in that log can't remove another log's events.
  */
 import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
@@ -19,7 +19,7 @@ const faults: Readonly<Record<EventsFault, readonly [ErrorCode, string]>> = {
   ],
 };
 
-/** Says what is wrong with a log of events, as the rest of a sentence. */
+/** Describes the problem with an event log, as a phrase that follows the log's name. */
 export function eventsFaultText(fault: EventsFault): string {
   return faults[fault][1];
 }
@@ -39,7 +39,10 @@ export function eventLogError(name: string, fault: EventsFault): ProglogError {
   });
 }
 
-/** A log is bound by its first event. Until then, only the settings of queues show its use. */
+/**
+ * An event log is bound to its source by its first event. Until then, conflicts show only in the
+ * queues' settings.
+ */
 function faultInSettings(
   { logTable, queues }: MachineState,
   jobsLog: number,

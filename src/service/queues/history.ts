@@ -14,7 +14,7 @@ export interface HistorySources {
   readonly clock: Pick<Clock, "now">;
   readonly jobs: Pick<LogService, "read">;
   readonly events: Pick<LogService, "read">;
-  /** Searches the log of events for the job's next one. */
+  /** Searches the event log for the job's next event. */
   readonly find: (where: Where) => Promise<FoundResult>;
 }
 

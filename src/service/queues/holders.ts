@@ -1,10 +1,9 @@
 /**
- * Who holds the jobs of one queue, as its leader knows it in one term: the workers and their
- * leases.
+ * Tracks the workers of one queue and their leases, in the leader's memory, for one term.
  *
  * A new leader doesn't know the leases of earlier terms. It waits until each worker in the table
- * has said what it holds, or its lease has passed. Meanwhile it takes over the leases that workers
- * show. So an election repeats no work.
+ * has reported its leases, or they have expired. Meanwhile it adopts the leases that workers
+ * present. So an election doesn't make any job run again.
  *
  * Invariants: a job has at most one lease. A lease that is being settled stays until its entry is
  * applied, so the next job of a key starts only after the one before it is durably settled.
@@ -103,7 +102,7 @@ export class Holders {
     return `${this.#term}.${this.#serial}`;
   }
 
-  /** Gives the worker its row, if it has none. @throws ProglogError */
+  /** Adds the worker to the queue table, unless it's already there. @throws ProglogError */
   async join(worker: Worker, name: string): Promise<void> {
     const { queue, change } = this.#parts;
     worker.joined ??= change({ type: "join", queue: queue.queue, worker: worker.id, name }, 1).then(
@@ -146,7 +145,7 @@ export class Holders {
     this.#stopAwaiting(worker.id);
   }
 
-  /** Takes over the noted leases of a silent worker, as leases that have expired. */
+  /** Gives up on a silent worker. Adopts its noted leases (crashes.ts) as already expired. */
   #giveUp(id: string, untilMs: number): void {
     const { queue, onLost } = this.#parts;
     const worker = this.#workers.get(id);
@@ -197,7 +196,7 @@ export class Holders {
   held(worker: Worker | undefined, text: string): Lease | undefined {
     if (worker === undefined) return undefined;
     const own = worker.leases.get(text);
-    if (own !== undefined) return this.#lasts(own) ? own : undefined;
+    if (own !== undefined) return this.#isUnexpired(own) ? own : undefined;
     const name = parseLease(text);
     const isAwaited = (this.#awaited.get(worker.id) ?? -Infinity) > this.#parts.clock.now();
     if (name === undefined || !isAwaited || !this.#mayBeUnknown(name)) return undefined;
@@ -211,11 +210,11 @@ export class Holders {
     const name = parseLease(text);
     if (name === undefined) return false;
     const known = this.leases.get(name.offset);
-    if (known?.text === text) return this.#lasts(known) && known.settling === undefined;
+    if (known?.text === text) return this.#isUnexpired(known) && known.settling === undefined;
     return !this.areKnown && this.#mayBeUnknown(name);
   }
 
-  #lasts({ untilMs }: Lease): boolean {
+  #isUnexpired({ untilMs }: Lease): boolean {
     return untilMs > this.#parts.clock.now();
   }
 
@@ -242,7 +241,7 @@ export class Holders {
     return isKept && !queue.jobs.isOpen(offset) && queue.jobs.parked(offset) === undefined;
   }
 
-  /** The leases of a worker whose jobs were cancelled. Notes that the worker is told. */
+  /** Returns a worker's leases whose jobs were cancelled, and marks them as reported to it. */
   tellCancelled(worker: Worker): string[] {
     const texts: string[] = [];
     for (const lease of worker.leases.values()) {
@@ -266,10 +265,11 @@ export class Holders {
   }
 
   /**
-   * Gives up on silent workers, and lowers the leases in the rows of the others if it can.
+   * Gives up on silent workers. If the queue's `leaseMs` was lowered, also lowers it in the other
+   * workers' rows once that is safe.
    *
    * @param isWaiting True if the worker waits in a call.
-   * @returns The leases that have expired, and when to look again.
+   * @returns The leases that have expired, and when to call again.
    */
   expire(isWaiting: (worker: Worker) => boolean): { expired: Lease[]; nextMs: number } {
     const { clock, queue } = this.#parts;
@@ -297,7 +297,7 @@ export class Holders {
         nextMs = Math.min(nextMs, nowMs + Math.min(queue.settings.leaseMs, idleMsMax));
       }
     }
-    // The leader itself was slow, so these jobs lose no attempt.
+    // These leases expired before the leader sent them, so their jobs don't lose an attempt.
     for (const lease of this.leases.values())
       if (lease.isUnsent === true && hasPassed(lease.untilMs)) this.release(lease);
     const expired = [...this.leases.values()].filter(
@@ -307,8 +307,8 @@ export class Holders {
   }
 
   /**
-   * Gives the worker a new row, which has the queue's present lease. If that fails, it keeps the
-   * old one.
+   * Replaces the worker's row with one that has the queue's current `leaseMs`. If that fails, the
+   * old row stays.
    */
   async #lowerLease(worker: Worker): Promise<void> {
     const { queue, change } = this.#parts;
@@ -316,7 +316,7 @@ export class Holders {
     if (row === undefined || worker.leaseMsMax < Infinity) return;
     const who = { queue: queue.queue, worker: worker.id };
     worker.leaseMsMax = queue.settings.leaseMs;
-    // A change without weight shares the entry of the one before it, so no leader misses the row.
+    // With weight 0, the join shares the leave's entry, so no leader ever sees the row missing.
     await Promise.allSettled([
       change({ type: "leave", ...who }, 1),
       change({ type: "join", ...who, name: row.name }, 0),

@@ -1,11 +1,11 @@
 /**
- * Lets a job that may crash its process run alone in one (crashes.ts).
+ * Runs a job that is suspected of crashing workers alone in a worker process (crashes.ts).
  *
- * If no process is idle, the job is set aside, and its queue reserves the one with the fewest jobs.
- * No queue gives that process another job. All other processes go on. Jobs that wait for other jobs
- * don't keep a process reserved (processes.ts).
+ * If no process is idle, the job is set aside, and its queue reserves the process with the fewest
+ * jobs. No queue gives that process another job. All other processes continue. Jobs that wait for
+ * other jobs don't keep a process reserved (processes.ts).
  *
- * Nobody is woken. A queue that has to wait asks again, and loses its turn if it stops asking.
+ * There are no notifications. A waiting queue polls, and its reservation expires if it stops.
  */
 import type { Clock } from "../../common/clock.js";
 import type { Queue } from "../../state-machine/queues/queue-table.js";
@@ -13,7 +13,7 @@ import type { Backlog } from "./backlog.js";
 import type { Lease, Worker } from "./leases.js";
 import type { Processes, Reservation } from "./processes.js";
 
-/** A process that gets no other jobs because of this one. */
+/** A process that is reserved for the job at `offset`, and gets no other jobs. */
 export interface HeldProcess {
   readonly process: string;
   readonly offset: number;
@@ -34,7 +34,7 @@ export interface IsolationParts {
  * job that waits for another job, without the leader knowing, would stop its process forever.
  */
 const waitMsMax = 300_000;
-const turnMs = 1000;
+const reservationMs = 1000;
 
 export class Isolation {
   readonly #parts: IsolationParts;
@@ -42,9 +42,9 @@ export class Isolation {
   /** By offset: the function that puts the job back. */
   readonly #aside = new Map<number, () => void>();
   readonly #running = new Map<Lease, Reservation>();
-  /** The process that is being emptied for this queue. */
+  /** The process that is being drained for this queue. */
   #next: Reservation | undefined;
-  /** The calls that wait for a job of this queue, and that other jobs may have made. */
+  /** The number of calls that wait for a job of this queue, and may come from job handlers. */
   #waitCount = 0;
   #isClosed = false;
 
@@ -92,16 +92,16 @@ export class Isolation {
   mayStartAlone(worker: Worker): boolean {
     const reservation = this.#processes.reservationOf(worker.process);
     const isIdle = this.#processes.countOf(worker.process) === 0;
-    if (reservation === undefined) return isIdle && this.#hasRoom;
+    if (reservation === undefined) return isIdle && this.#hasCapacity;
     if (reservation !== this.#next) return false;
     const isOverdue = this.#parts.clock.now() >= reservation.sinceMs + waitMsMax;
     return isOverdue || this.#processes.isAtRest(worker.process);
   }
 
-  /** Lets later jobs pass one that none of these workers can run alone. */
+  /** Sets aside a job that none of these workers can run alone, so that later jobs can start. */
   setAside(offset: number, asking: readonly Worker[]): void {
     this.#aside.set(offset, this.#parts.backlog.keep([offset]));
-    this.#makeRoom(asking);
+    this.#reserveProcess(asking);
   }
 
   putBack(offset: number): void {
@@ -118,7 +118,7 @@ export class Isolation {
   review(asking: readonly Worker[]): void {
     const [offset] = this.#aside.keys();
     if (offset === undefined) return;
-    this.#makeRoom(asking);
+    this.#reserveProcess(asking);
     if (asking.some((worker) => this.mayStartAlone(worker))) this.putBack(offset);
   }
 
@@ -151,8 +151,11 @@ export class Isolation {
     this.#isClosed = true;
   }
 
-  /** One crash can leave many suspects. They get at most half of a queue's workers. */
-  get #hasRoom(): boolean {
+  /**
+   * True if another suspect may run alone. One crash can leave many suspects, so they get at most
+   * half of a queue's workers.
+   */
+  get #hasCapacity(): boolean {
     const { clock, queue } = this.#parts;
     for (const [lease, reservation] of this.#running) {
       if (reservation.untilMs > clock.now()) break;
@@ -167,21 +170,21 @@ export class Isolation {
     return count < Math.max(1, Math.floor(queue.workers.size / 2));
   }
 
-  #makeRoom(asking: readonly Worker[]): void {
+  #reserveProcess(asking: readonly Worker[]): void {
     const next = this.#next;
     if (next !== undefined && this.#processes.isInForce(next)) {
       if (asking.some(({ process }) => process === next.process))
-        next.untilMs = this.#parts.clock.now() + turnMs;
+        next.untilMs = this.#parts.clock.now() + reservationMs;
       return;
     }
     this.#processes.free(next);
-    if (!this.#hasRoom) return;
+    if (!this.#hasCapacity) return;
     const [emptiest] = asking
       .filter((worker) => this.mayStart(worker))
       .sort(
         (one, other) =>
           this.#processes.countOf(one.process) - this.#processes.countOf(other.process),
       );
-    this.#next = emptiest && this.#processes.reserve(emptiest.process, turnMs);
+    this.#next = emptiest && this.#processes.reserve(emptiest.process, reservationMs);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The calls that look at jobs or change them. The caller has checked the request, and has found
- * the queue on the leader (queues.ts).
+ * Implements the calls that find, list and change jobs. The caller has validated the request, and
+ * has found the queue on the leader (queues.ts).
  */
 import type * as api from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
@@ -14,7 +14,7 @@ import { describeJob, hasEnded, inState, stateOf } from "./job-states.js";
 
 /** How long a call waits for workers to tell a new leader which jobs they run. */
 const knownWaitMs = 2000;
-/** The search for finished jobs: offsets in a page and in a step, and records in one read. */
+/** Limits for listing finished jobs: offsets per page and per step, and records per read. */
 const backwards = { pageOffsets: 1_000_000, stepOffsets: 1024, records: 16 };
 
 async function whenKnown(dispatcher: Dispatcher, signal?: AbortSignal): Promise<void> {
@@ -23,7 +23,7 @@ async function whenKnown(dispatcher: Dispatcher, signal?: AbortSignal): Promise<
 }
 
 /**
- * @param untried What the job's record says about it.
+ * @param untried The job's initial state, from its record (`jobOf`).
  * @throws ProglogError; the signal's reason.
  */
 export async function findJob(
@@ -113,7 +113,7 @@ export async function changeJobs(
   const { backlog } = dispatcher;
   const { state, action } = request;
   const range = { from: 0, to: Math.min(to, endOf(dispatcher)) };
-  // A worker whose lease isn't known yet would hear of the change only when it renews that.
+  // A worker whose lease isn't known yet wouldn't learn of the change until its next renewal.
   if (state !== "dead" && state !== "delayed") await whenKnown(dispatcher);
   let count = 0;
   try {

@@ -1,6 +1,6 @@
 /**
- * Keys as the ids of jobs (ADR-0082). Nothing is stored for an id: the log's index names the key's
- * newest record, and the queue knows that job's state.
+ * Deduplicates and finds jobs by id, where the id is the record's key (ADR-0082). Nothing extra is
+ * stored: the key index has the key's newest record, and the queue knows that job's state.
  */
 import { rawKeyOf } from "../../common/record.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
@@ -36,7 +36,7 @@ export function idsIn(dispatcher: Dispatcher): JobIds {
   };
 }
 
-/** What the key's newest record says about its job. @throws ProglogError */
+/** The initial state of the job in the key's newest record. @throws ProglogError */
 export async function newestJobOf(
   { queue, parts }: Dispatcher,
   key: string,

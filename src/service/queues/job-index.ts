@@ -1,6 +1,6 @@
 /**
- * What queues must know about records to choose the next job: their keys, levels and delays. All
- * queues of the node share this cache, so a thousand queues on one log read its backlog once.
+ * Caches the fields of records that queues need to choose the next job: key, priority and delay.
+ * All queues of the node share the cache, so a thousand queues on one log read its backlog once.
  *
  * Invariant: the cache has a limit for the whole node. A block may vanish between two turns of the
  * event loop, so nobody keeps one.
@@ -29,7 +29,7 @@ import { isJob, jobOf, noJobAt } from "./job-records.js";
 
 /** A block ends at the next multiple of this many offsets, at the latest. */
 const blockJobs = 1024;
-/** A block lists its different keys if it has no more than this. */
+/** A block lists its distinct keys if it has at most this many. */
 const fewKeysMax = 16;
 /** Sizes in the cache, in units of eight bytes. A plain job takes one. */
 const sizes = { max: 2_000_000, block: 64, timedJob: 16 };
@@ -44,11 +44,11 @@ export interface Block {
   /** The first offset. */
   readonly from: number;
   readonly keys: readonly KeyId[];
-  /** In the order of `keys`; undefined if all are 0. */
+  /** The priority ranks, in the order of `keys`; undefined if all are 0. */
   readonly levels: Int8Array | undefined;
-  /** Each different key once; undefined if there are many. */
+  /** The distinct keys; undefined if there are more than `fewKeysMax`. */
   readonly fewKeys: readonly KeyId[] | undefined;
-  /** By offset: the jobs that were delayed when they were read, or are invalid, or no jobs. */
+  /** By offset: jobs that were delayed when read, invalid jobs, and offsets that aren't jobs. */
   readonly timed: ReadonlyMap<number, ParkedJob> | undefined;
 }
 
@@ -106,7 +106,7 @@ export class JobIndex {
    * @throws ProglogError `data-damaged`, `unknown-log`
    */
   async load(log: number, offset: number): Promise<void> {
-    // A block may have both evicted and local records. A load of the latter waits for no bucket.
+    // A block may have both evicted and local records. Local loads mustn't wait for the bucket.
     const name = `${log}/${Math.floor(offset / blockJobs)}/${this.#reader.isCold(log, offset)}`;
     const loading =
       this.#loading.get(name) ?? this.#load(log, offset).finally(() => this.#loading.delete(name));
@@ -160,7 +160,7 @@ export class JobIndex {
       if (block.fewKeys.includes(key)) continue;
       if (block.fewKeys.push(key) > fewKeysMax) block.fewKeys = undefined;
     }
-    // The names all start like this, and one search is quicker than five.
+    // All option headers have this prefix, and one search is quicker than five.
     const hasOptions = records.includes("proglog-");
     if (hasOptions && records.includes(ruleHeaders.priority)) {
       block.levels ??= new Int8Array(blockJobs);
@@ -182,7 +182,7 @@ export class JobIndex {
     return mayBeTimed;
   }
 
-  /** Starts a block, instead of any other in its place. */
+  /** Starts a new block, and evicts any block that occupies its slot. */
   #begin(log: number, from: number): CachedBlock {
     const near = this.#near(log, from);
     if (near !== undefined) this.#remove(log, near);

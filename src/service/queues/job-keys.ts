@@ -1,5 +1,5 @@
 /**
- * The numbers that stand for the keys of jobs.
+ * Hashes the keys of jobs to numbers.
  *
  * The table and the text of a lease have a key's **hash**, which is its CRC-32. Among 100 000 keys,
  * two probably share one. So the leader tells keys apart by their **id**, which has 21 further bits

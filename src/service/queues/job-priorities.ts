@@ -1,6 +1,7 @@
 /**
- * The levels of jobs. A level is a priority as a number, from -2 for the highest to 2 for the
- * lowest. The table has that of a parked job, and only its record has that of an open one.
+ * Converts between priorities and ranks. A rank (`level` in stored rows) is a number from -2 for
+ * the highest priority to 2 for the lowest. A parked job's rank is in the queue table. An open
+ * job's rank must be read from its record.
  */
 import { ruleHeaders } from "../../common/api/job-options.js";
 import type { Priority } from "../../common/api/queues.js";
@@ -13,20 +14,20 @@ export const priorityRanks = priorities.map(priorityRankOf);
 const nameBytes = Buffer.from(ruleHeaders.priority);
 const valueBytes = priorities.map((priority) => Buffer.from(priority));
 
-/** Anything but a priority counts as `normal`. */
+/** A missing or unknown priority counts as `normal`. */
 export function priorityRankOf(priority: string | undefined): number {
-  return levelOfNth(priorities.findIndex((one) => one === priority));
+  return rankOfIndex(priorities.findIndex((one) => one === priority));
 }
 
-function levelOfNth(nth: number): number {
+function rankOfIndex(nth: number): number {
   return nth < 0 ? 0 : nth - 2;
 }
 
-export function priorityOf(level = 0): Priority {
-  return priorities[level + 2] ?? "normal";
+export function priorityOf(rank = 0): Priority {
+  return priorities[rank + 2] ?? "normal";
 }
 
-/** The level of an encoded record. Decoding its headers would take seven times as long. */
+/** The priority rank of an encoded record. Decoding its headers would take seven times as long. */
 export function priorityRankAt(records: Buffer, position: number): number {
   const attributes = records[position + 4] ?? 0;
   if ((attributes & recordAttributes.hasHeaderList) !== 0)
@@ -42,7 +43,7 @@ export function priorityRankAt(records: Buffer, position: number): number {
       nth = valueBytes.findIndex((bytes) => isTextAt(records, value, bytes));
     at = value + 2 + records.readUInt16BE(value);
   }
-  return levelOfNth(nth);
+  return rankOfIndex(nth);
 }
 
 function isTextAt(records: Buffer, position: number, text: Buffer): boolean {

@@ -2,9 +2,9 @@
  * Reads the records of jobs, for all queues of the node. Long reads share the turns of the event
  * loop with all other readers.
  *
- * To get one record, the log reads a piece of its batch, or all of it in an old segment. So the
- * reads are limited, and their batches are kept for a moment: the next job is often in there.
- * Reads of evicted records have places of their own, so that a slow bucket delays no other job.
+ * To get one record, the log reads a piece of its batch, or all of it in an old segment. So
+ * concurrent reads are limited, and recent batches are cached, because they often contain the next
+ * job. Reads of evicted records have separate permits, so that a slow bucket delays no other job.
  */
 import { lossAdvice } from "../../common/api/damage.js";
 import { present } from "../../common/assert.js";
@@ -22,8 +22,8 @@ import { DamageError } from "../../storage/damage.js";
 import { ColdReadPermits } from "../records/read-permits.js";
 
 const readBytes = 256 * 1024;
-/** Limits for the batches that are kept. */
-const kept = { countMax: 16, bytesMax: 8 * 1024 * 1024 };
+/** Limits for the cache of batches. */
+const cacheLimits = { countMax: 16, bytesMax: 8 * 1024 * 1024 };
 
 /** A log, and its generation. What was read before a rewrite may have been removed. */
 interface Version {
@@ -39,20 +39,20 @@ export interface JobReaderParts {
 
 export class JobReader {
   readonly #replica: Replica;
-  /** Each call and each task of a queue waits at most once, and those have their own limits. */
+  /** Waiters need no limit here: each call or task waits at most once, and those are limited. */
   readonly #limit = new Semaphore({ placesMax: 8, waitingMax: Infinity });
-  readonly #coldPlaces: ColdReadPermits;
+  readonly #coldPermits: ColdReadPermits;
   readonly #logger: JobReaderParts["logger"];
   /** The objects whose damage has been logged. Queues try again every second. */
   readonly #damaged = new Set<string>();
   /** Oldest first. */
-  readonly #kept: (Version & { readonly batch: RecordBatch })[] = [];
-  #keptBytes = 0;
+  readonly #cached: (Version & { readonly batch: RecordBatch })[] = [];
+  #cachedBytes = 0;
 
   constructor({ replica, clock, logger }: JobReaderParts) {
     this.#replica = replica;
     this.#logger = logger;
-    this.#coldPlaces = new ColdReadPermits(clock, { placesMax: 8, waitingMax: Infinity });
+    this.#coldPermits = new ColdReadPermits(clock, { placesMax: 8, waitingMax: Infinity });
   }
 
   /** True if reading from this offset may wait for the bucket. */
@@ -63,15 +63,15 @@ export class JobReader {
   }
 
   /**
-   * Reads batches from an offset on, or from the start of the log if that is later. A trim during
-   * the read leaves none.
+   * Reads batches from an offset on, or from the start of the log if that is later. Returns none if
+   * they are trimmed during the read.
    *
    * @throws ProglogError `data-damaged`, `unknown-log`, `unavailable`
    */
   async batches(log: number, offset: number, bytesMax: number): Promise<RecordBatch[]> {
     const { logs } = this.#replica;
     const isCold = this.isCold(log, offset);
-    return (isCold ? this.#coldPlaces : this.#limit).run(undefined, async () => {
+    return (isCold ? this.#coldPermits : this.#limit).run(undefined, async () => {
       if (!logs.has(log)) throw unknownLog("The log was deleted.");
       const commitLog = logs.at(log);
       const from = Math.max(offset, commitLog.startOffset);
@@ -87,12 +87,12 @@ export class JobReader {
           const detail = `A job's record is damaged ${where}. Retry. ${lossAdvice}`;
           throw new ProglogError("data-damaged", detail, { cause });
         }));
-      if (known === undefined && bytesMax === 1 && batches[0]) this.#keep(version, batches[0]);
+      if (known === undefined && bytesMax === 1 && batches[0]) this.#cache(version, batches[0]);
       return batches;
     });
   }
 
-  /** Damage in a file is logged by its repair, but nothing repairs an object. */
+  /** Logs a damaged object in the bucket, once. Damage in a local file is logged by its repair. */
   #logDamage({ file, position, what }: DamageError): void {
     if (this.#damaged.has(file)) return;
     this.#damaged.add(file);
@@ -100,7 +100,7 @@ export class JobReader {
   }
 
   #find({ log, generation }: Version, offset: number): RecordBatch[] | undefined {
-    for (const one of this.#kept) {
+    for (const one of this.#cached) {
       const isSame = one.log === log && one.generation === generation;
       const found = isSame ? cutOut(one.batch, offset, offset + 1) : undefined;
       if (found !== undefined) return [found];
@@ -108,18 +108,18 @@ export class JobReader {
     return undefined;
   }
 
-  #keep(version: Version, batch: RecordBatch): void {
-    this.#kept.push({ ...version, batch });
-    this.#keptBytes += batch.records.buffer.byteLength;
-    while (this.#kept.length > kept.countMax || this.#keptBytes > kept.bytesMax) {
-      const oldest = present(this.#kept.shift(), "kept bytes belong to a batch");
-      this.#keptBytes -= oldest.batch.records.buffer.byteLength;
+  #cache(version: Version, batch: RecordBatch): void {
+    this.#cached.push({ ...version, batch });
+    this.#cachedBytes += batch.records.buffer.byteLength;
+    while (this.#cached.length > cacheLimits.countMax || this.#cachedBytes > cacheLimits.bytesMax) {
+      const oldest = present(this.#cached.shift(), "kept bytes belong to a batch");
+      this.#cachedBytes -= oldest.batch.records.buffer.byteLength;
     }
   }
 
   /**
-   * Reads the records at these offsets, which rise, a few at a time. Trimmed and removed records
-   * are left out.
+   * Reads the records at these ascending offsets, a few at a time. Trimmed and removed records are
+   * left out.
    *
    * @throws ProglogError `data-damaged`, `unknown-log`
    */

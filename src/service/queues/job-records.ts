@@ -1,6 +1,6 @@
 /**
- * What a record says about its job: its key, its level and its delay. An invalid delay makes a
- * dead job, so that it doesn't stop its queue.
+ * Derives a job's initial state from its record: key hash, priority and due time. A job with an
+ * invalid delay starts as dead, so that it doesn't block its queue.
  */
 import { ruleHeaders } from "../../common/api/job-options.js";
 import { delayHeaders, queueRanges } from "../../common/api/queues.js";
@@ -16,7 +16,7 @@ export const answerBytesMax = 1024 * 1024;
 
 const noJobError = "The record is no job.";
 
-/** Stands for an offset that a queue passes over: a hole, a stub, or an erasure's tombstone. */
+/** A placeholder for an offset that queues skip: a hole, a stub, or an erasure's tombstone. */
 export function noJobAt(offset: number): ParkedJob {
   return { offset, state: "dead", atMs: 0, attempts: 0, hash: 0, error: noJobError };
 }
@@ -30,12 +30,12 @@ export function isNoJob({ error }: ParkedJob): boolean {
   return error === noJobError;
 }
 
-/** The job of a record that nobody has tried yet. */
+/** The state of a record's job before its first attempt. */
 export function jobOf(record: LogRecord, nowMs: number): ParkedJob {
   const { offset, headers } = record;
   const hash = hashOf(keyIdOf(record));
   const level = priorityRankOf(headers?.[ruleHeaders.priority]);
-  // Timestamps never fall, so a wrong clock can leave them ahead of the time for hours.
+  // Timestamps never decrease, so a wrong clock can leave them in the future for hours.
   const timestampMs = Math.min(record.timestampMs, nowMs);
   const delay = headers?.[delayHeaders.delayMs];
   const runAt = headers?.[delayHeaders.runAt];

@@ -30,8 +30,8 @@ const stepPages = 256;
 const work = { page: 1 / 2, job: 1 / 16 };
 
 /**
- * The offsets of the selected jobs, rising, in groups that fit into a change. Jobs go on meanwhile,
- * so check a group with `inState` before you use it.
+ * Yields the offsets of the selected jobs, ascending, in groups that fit into one change. Jobs can
+ * change state meanwhile, so filter a group with `inState` before you use it.
  */
 export async function* selectJobs(
   dispatcher: Dispatcher,
@@ -49,7 +49,7 @@ export async function* selectJobs(
   yield await withKey(dispatcher, key, group);
 }
 
-/** Rising offsets that include those of the selected jobs. */
+/** Yields a superset of the selected jobs' offsets, ascending. */
 async function* candidates(
   dispatcher: Dispatcher,
   { state, offsets, key, hasFailed }: api.JobSelection,
@@ -99,7 +99,7 @@ async function lookUp(
   }
 }
 
-/** Those of the jobs whose keys have this hash. */
+/** Filters jobs by the hash of their key. */
 async function withHash(
   { queue, parts }: Dispatcher,
   hash: number | undefined,

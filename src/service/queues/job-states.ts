@@ -28,7 +28,7 @@ export function hasEnded(dispatcher: Dispatcher, offset: number): boolean {
   return state === "finished" || state === "dead";
 }
 
-/** Describes a job. @param untried What its record says about it (`jobOf`). */
+/** Describes a job. @param untried Its initial state, from its record (`jobOf`). */
 export function describeJob(dispatcher: Dispatcher, untried: ParkedJob): api.JobStatus {
   const { queue, holders, parts } = dispatcher;
   const { offset } = untried;
@@ -56,7 +56,7 @@ export function describeJob(dispatcher: Dispatcher, untried: ParkedJob): api.Job
   return { offset, state: job === untried ? unparked : known, attempt: attempts, ...rest };
 }
 
-/** Those of the jobs that are in the selected state now. */
+/** Filters jobs by their current state and error. */
 export function inState(
   dispatcher: Dispatcher,
   { state, hasFailed, error }: Pick<api.JobSelection, "state" | "hasFailed" | "error">,

@@ -1,6 +1,6 @@
 /**
- * One number for each job, such as its key or its time. Jobs can be found by that number too. It
- * needs no object for a job, because a leader can have two million.
+ * A compact map from a job's offset to a number, such as its key id or due time, with look-ups in
+ * both directions. It allocates no object per job, because a leader can have two million.
  */
 import { SortedPairs } from "../../state-machine/queues/sorted-pairs.js";
 

@@ -1,6 +1,6 @@
 /**
- * Reads the records of jobs that have leases, and notes each job's own options on its lease. It
- * never waits long for the bucket, because leases expire meanwhile.
+ * Reads the records of leased jobs, and copies each job's own options to its lease. It never waits
+ * long for the bucket, because leases expire meanwhile.
  */
 import { rulesOf } from "../../common/api/job-options.js";
 import type { LeasedJob } from "../../common/api/queues.js";
@@ -14,14 +14,14 @@ import type { Lease, ReadJob } from "./leases.js";
 
 type Sources = Pick<BacklogParts, "reader" | "clock" | "queue">;
 
-/** The share of their lease for which jobs wait for the records of others. */
+/** The fraction of the lease time after which a response stops waiting for more records. */
 const waitShare = 1 / 4;
 const coldWaitMsMax = 500;
 
 /**
- * The records of as many of the leases as fit into an answer. It leaves out those that the bucket
+ * Reads as many of the leased jobs as fit into a response. It leaves out those that the bucket
  * doesn't deliver soon, because a lease that expired meanwhile would cost its job an attempt. The
- * read that is under way goes on, so a later call finds its records in the cache.
+ * read in flight continues, so a later call finds its records in the cache.
  *
  * A slow disk cuts the answer short too, between two reads. Otherwise, all leases of every answer
  * could expire.
@@ -46,10 +46,12 @@ export async function jobsOf(
   return jobs;
 }
 
-/** For leases of earlier terms. Never rejects. */
+/**
+ * Fills in `rules` and `origin` from the records, as leases of earlier terms need. Never rejects.
+ */
 export async function readRules(sources: Sources, leases: readonly ReadJob[]): Promise<void> {
   const reading = read(sources, byOffset(leases), sources.queue.settings.leaseMs, () => true);
-  // A record that can't be read must not stop its worker. The queue's settings count then.
+  // An unreadable record must not block its worker. The queue's settings apply instead.
   await reading.catch(() => undefined);
 }
 
@@ -65,7 +67,7 @@ async function read<Job extends ReadJob>(
   use: (record: LogRecord, lease: Job, isLastOfRead: boolean) => boolean,
 ): Promise<void> {
   const known = new Map(leases.map((lease) => [lease.offset, lease]));
-  const runs = risingRuns(known.keys());
+  const runs = ascendingRuns(known.keys());
   const readAll = async (): Promise<void> => {
     for (const offsets of runs) {
       for await (const records of reader.records(queue.log, offsets)) {
@@ -84,7 +86,7 @@ async function read<Job extends ReadJob>(
   } else await readAll();
 }
 
-function risingRuns(offsets: Iterable<number>): number[][] {
+function ascendingRuns(offsets: Iterable<number>): number[][] {
   const runs: number[][] = [];
   for (const offset of offsets) {
     const run = runs.at(-1);

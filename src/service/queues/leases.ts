@@ -1,8 +1,9 @@
 /**
- * Leases: a worker's right to run one attempt of a job. Only the leader's memory has them.
+ * Types and encoding of leases. A lease lets a worker run one attempt of a job, and is kept in the
+ * leader's memory.
  *
- * The text of a lease has all that a new leader needs to take it over from the worker that shows
- * it. Callers must treat the text as opaque.
+ * A lease's `text` is the token that the worker holds. It has everything that a new leader needs to
+ * adopt the lease. Callers must treat it as opaque.
  */
 import type { JobRules } from "../../common/api/job-options.js";
 import type { AttemptFacts, JobStep } from "../../state-machine/queues/queue-table.js";
@@ -10,7 +11,7 @@ import type { MachineState } from "../../state-machine/state-machine.js";
 import type { KeyId } from "./job-keys.js";
 
 export interface LeaseName extends JobStep {
-  /** Of the job's key. */
+  /** The hash of the job's key. */
   readonly hash: number;
   /** Its leader's term plus `leaseTermFloor`, and the lease's number in that term. */
   readonly term: number;
@@ -18,8 +19,8 @@ export interface LeaseName extends JobStep {
 }
 
 /**
- * What leases add to a term, so that they differ from those of a lost cluster. It is 0 in a
- * cluster that was restored before format 5, whose older members add nothing.
+ * A restored cluster adds this to the term in its leases, so that they differ from the original
+ * cluster's. It is 0 if the restore was before format 5, because older members add nothing.
  */
 export function leaseTermFloor({ restored }: MachineState): number {
   return restored?.fromClusterId === undefined ? 0 : restored.leaderEpoch;
@@ -43,7 +44,7 @@ export function isNewer(one: LeaseName, other: LeaseName): boolean {
   return (one.term - other.term || one.serial - other.serial) > 0;
 }
 
-/** What a job's record says, once it has been read. */
+/** The data from a job's record. The optional fields are set once the record has been read. */
 export interface ReadJob {
   readonly offset: number;
   /** The job's own options. */
@@ -57,9 +58,9 @@ export interface Lease extends LeaseName, ReadJob {
   readonly worker: Worker;
   /** undefined if an earlier leader gave the lease, because its text has only the hash. */
   readonly key: KeyId | undefined;
-  /** By the monotonic clock. */
+  /** When the lease expires, by the monotonic clock. */
   untilMs: number;
-  /** True if other jobs stood before this one in its answer, until the worker lists it. */
+  /** True if other jobs came before this one in its response, until the worker reports it. */
   wasBehindOthers?: boolean;
   /** True if it went to a call that was too old for a last attempt. */
   wasCallOld?: boolean;
@@ -67,7 +68,7 @@ export interface Lease extends LeaseName, ReadJob {
   isUnsent?: boolean;
   /** By the cluster's time. Missing if an earlier leader gave the lease. */
   startedAtMs?: number;
-  /** True if only a note tells of it, because its worker was lost together with the leader. */
+  /** True if it was rebuilt from a note, because its worker was lost together with the leader. */
   isLost?: boolean;
   /**
    * Set if the job is finished while its handler may still run. The lease then only holds up the
@@ -88,7 +89,7 @@ export interface Worker {
   /** Resolves when the worker's row is committed, so that every later leader waits for it. */
   joined: Promise<void> | undefined;
   heardMs: number;
-  /** While an entry lowers the lease in the worker's row: the new value. Otherwise, Infinity. */
+  /** While a change lowers `leaseMs` in the worker's row: the new value. Otherwise, Infinity. */
   leaseMsMax: number;
   /** Changes whenever the worker gets jobs. */
   turn: string;

@@ -23,17 +23,17 @@ export interface NewestOnlyParts extends Pick<
   readonly backlog: Backlog;
 }
 
-/** While the log grows, a check counts for this long. Otherwise, no job might ever start. */
+/** While the log grows, a check stays valid for this long. Otherwise, no job might ever start. */
 const checkedMs = 20;
 
 export class NewestOnly {
   readonly #parts: NewestOnlyParts;
   /** The jobs that the last check has found to be the newest of their keys. */
   #checked = { offsets: new Set<number>(), endOffset: 0, untilMs: 0 };
-  /** By level: its jobs below this offset have been checked at least once. */
+  /** By priority rank: the offset below which jobs have been checked at least once. */
   readonly #sweptTo = new Map<number, number>();
-  /** The level of the jobs that are being checked. Lower ones mustn't pass them meanwhile. */
-  #level = 0;
+  /** The rank of the jobs being checked. Lower priorities mustn't overtake them meanwhile. */
+  #rank = 0;
 
   constructor(parts: NewestOnlyParts) {
     this.#parts = parts;
@@ -47,10 +47,10 @@ export class NewestOnly {
   first(wanted: number): KeyedJob | undefined {
     const { backlog, tasks } = this.#parts;
     const first = backlog.first;
-    if (tasks.has("newest") && (first?.level ?? -Infinity) > this.#level) return undefined;
+    if (tasks.has("newest") && (first?.level ?? -Infinity) > this.#rank) return undefined;
     if (first === undefined || !this.#needsCheck(first)) return first;
     if (tasks.has("newest")) return undefined;
-    this.#level = first.level ?? 0;
+    this.#rank = first.level ?? 0;
     const offsets: number[] = [];
     const frees: (() => void)[] = [];
     for (let job: KeyedJob | undefined = first; job !== undefined; job = backlog.first) {
@@ -82,15 +82,15 @@ export class NewestOnly {
     return jobs.isOpen(offset) || state === "waiting" || state === "delayed";
   }
 
-  async #check(offsets: readonly number[], level = 0): Promise<void> {
+  async #check(offsets: readonly number[], rank = 0): Promise<void> {
     const { replica, queue, clock } = this.#parts;
     const { endOffset } = replica.logs.boundsOf(queue.log);
     const replaced = await this.#dropReplaced(offsets);
     const last = replaced.at(-1);
-    // A backlog of replaced jobs would otherwise take an entry for every few of them.
-    if (last !== undefined && last >= (this.#sweptTo.get(level) ?? 0)) {
+    // Sweep ahead. Otherwise a backlog of replaced jobs would need one entry for every few jobs.
+    if (last !== undefined && last >= (this.#sweptTo.get(rank) ?? 0)) {
       const to = Math.min(endOffset, last + changeJobsMax);
-      this.#sweptTo.set(level, to);
+      this.#sweptTo.set(rank, to);
       const later = Array.from({ length: to - last }, (_, at) => last + at);
       await this.#dropReplaced(later.filter((offset) => this.#isUntried(offset)));
     }
@@ -99,7 +99,7 @@ export class NewestOnly {
     this.#checked = { offsets: newest, endOffset, untilMs: clock.now() + checkedMs };
   }
 
-  /** @param offsets Rising. @returns Those of jobs that a later record has replaced. */
+  /** @param offsets Ascending. @returns The offsets of jobs that a later record has replaced. */
   async #dropReplaced(offsets: readonly number[]): Promise<number[]> {
     const { replica, reader, queue, backlog, isHeld } = this.#parts;
     const index = await replica.keys.open(queue.log);

@@ -1,7 +1,7 @@
 /**
- * Parks the open jobs of one queue that are in the way: delayed ones, and a few old ones that keep
- * the queue's floor from rising. It also says when the queue must stop reading new jobs, because
- * the table has grown too large.
+ * Parks open jobs, which gives each a row in the queue table. That lets the queue's floor (its
+ * lowest open offset) advance past delayed jobs and old stragglers. This file also decides when a
+ * queue must stop reading new jobs, because the table has grown too large.
  */
 import { formatFor } from "../../common/formats.js";
 import type { Replica } from "../../replica/replica.js";
@@ -15,7 +15,7 @@ import { isNoJob, jobOf } from "./job-records.js";
 
 /** Limits for all queues together. */
 export interface QueueLimits {
-  /** Maximum number of jobs that the leader keeps in lines behind other jobs of their keys. */
+  /** Maximum number of jobs that the leader buffers behind other jobs with the same key. */
   readonly aheadMax: number;
   /** Maximum number of parked jobs. Only failed jobs are parked beyond it. */
   readonly parkedMax: number;
@@ -86,7 +86,7 @@ export class Parking {
   }
 
   /**
-   * Parks the open jobs of a block that can't start now, and finishes what is no job.
+   * Parks the open jobs of a block that can't start now, and finishes non-jobs as skipped.
    *
    * @param countMax How many to park at most. @returns False if some are left.
    */
@@ -137,7 +137,7 @@ export class Parking {
     return this.#parts.queue.jobs.nextOpen(Math.max(this.#scanned, from));
   }
 
-  /** @returns False if the cluster has no room for a job. */
+  /** @returns False if it stopped at the cluster's limit of parked jobs. */
   async #scan(from: number, to: number): Promise<boolean> {
     const { replica, queue, index } = this.#parts;
     for (let next = this.unscannedFrom(from); next < to;) {
@@ -166,7 +166,7 @@ export class Parking {
     return span > limits.aheadMax / 4 && cost < span && this.room > 0;
   }
 
-  /** Parks the oldest open jobs. They go on waiting in their lines. */
+  /** Parks the oldest open jobs. They keep their positions in `ReadyJobs`. */
   async parkStragglers(unread: number): Promise<void> {
     const { replica, queue } = this.#parts;
     const { jobs } = queue;

@@ -1,16 +1,17 @@
 /**
- * Finds the next job of one level of a queue (ADR-0037). Without priorities, it has all jobs.
+ * Finds the next job among a queue's jobs of one priority (ADR-0037). A queue without priorities
+ * has a single class for all jobs.
  *
- * Jobs reach the lines (ready-jobs.ts) in four ways:
+ * Jobs reach `ReadyJobs` (ready-jobs.ts) in four ways:
  * - Open jobs are read in order, but only until one may start. Delayed ones are parked on the way.
- * - A line that has run empty gets its next jobs from its gap.
+ * - An empty key queue is refilled from its gap, the range of the log that it hasn't buffered.
  * - Parked jobs are fetched when they are due (due-times.ts).
  * - A retry is added as soon as its key is known, because it holds up that key.
  *
- * Each way may have to wait for a read. Then `first` finds nothing, and `onChange` follows.
+ * Each way may have to wait for a read. Then `first` is undefined, and `onChange` is called later.
  *
  * Invariant: a job starts only after every open or due job with a lower offset has been added to
- * its line. So a key's jobs start in order, whoever has parked or counted them meanwhile.
+ * its key queue. So a key's jobs start in order, whoever has parked or counted them meanwhile.
  * Tested in `test/unit/service/queues/busy-keys.test.ts`: "with any room, every job that may start
  * is given out, and each key keeps its order".
  */
@@ -38,7 +39,7 @@ export interface PriorityClassParts extends ParkingParts, Pick<ReadyJobsParts, "
   readonly parking: Parking;
   /** False if a worker holds the job, or an entry is about to change it. */
   readonly isFree: (offset: number) => boolean;
-  /** Every level has read its open jobs below this offset. */
+  /** Every class has read its open jobs below this offset. */
   readonly readTo: () => number;
   /** Called when jobs may have become ready. */
   readonly onChange: () => void;
@@ -46,31 +47,31 @@ export interface PriorityClassParts extends ParkingParts, Pick<ReadyJobsParts, "
 
 /** Maximum number of pages whose due jobs are read together. */
 const duePagesMax = 64;
-/** The search for a job asks for this much work at a time, and takes this many steps for it. */
+/** The search for a job takes `work` from the work budget for every `steps` steps. */
 const search = { work: 25, steps: 4000, firstSteps: 50 };
 
 export class PriorityClass {
-  /** Undefined if it has all jobs. */
+  /** The priority rank; undefined if the queue has no priorities. */
   readonly level: number | undefined;
   readonly lines: ReadyJobs;
-  /** None of its jobs below this position is open. */
+  /** This class has no open job below this position. */
   readonly floor: ScanPosition;
-  /** Its open jobs below this position have all been added to the lines. */
+  /** All open jobs of this class below this position have been added to `lines`. */
   readonly next: ScanPosition;
-  /** True while the table is too large for this level to read on. */
+  /** True while this class has stopped reading new jobs, because the queue table is too large. */
   isStalled = false;
   /** If `first` has found nothing: the lowest offset at which it may still find a job. */
   unknownFrom = 0;
   readonly #parts: PriorityClassParts;
   readonly #parking: Parking;
-  readonly #timetable: DueTimes;
+  readonly #dueTimes: DueTimes;
   readonly #tasks: Tasks;
   readonly #names: Readonly<Record<"open" | "gap" | "due" | "retries" | "turn", TaskName>>;
   readonly #isOrdered: boolean;
   #isClosed = false;
   /**
-   * Defined while workers may hold jobs that this leader doesn't know: where the log ended when the
-   * term began. Until then, only later jobs can start, and only if they have no order.
+   * The log's end offset at the start of the term, or undefined once all leases are known. While
+   * it's set, only jobs from this offset on can start, and only if they aren't ordered by key.
    */
   #freeFrom: number | undefined;
   /** See `#entersTimed`. */
@@ -88,7 +89,7 @@ export class PriorityClass {
     this.next = new ScanPosition(parts, level, floor);
     this.#parts = parts;
     this.#parking = parts.parking;
-    this.#timetable = new DueTimes(queue, replica.nowMs(), (job) => this.has(job));
+    this.#dueTimes = new DueTimes(queue, replica.nowMs(), (job) => this.has(job));
     this.#tasks = parts.tasks;
     this.#names = {
       open: `open ${id}`,
@@ -103,7 +104,7 @@ export class PriorityClass {
       room,
       isOrdered: this.#isOrdered,
       isWaiting: (offset) => queue.jobs.isOpen(offset) || isWaiting(queue.jobs.parked(offset)),
-      isEarly: (offset) => this.#timetable.isEarly(offset),
+      isEarly: (offset) => this.#dueTimes.isEarly(offset),
       isFree: (job) => isFree(job.offset) && this.#mayRun(job),
     });
   }
@@ -136,14 +137,14 @@ export class PriorityClass {
   /**
    * Call this when the table has changed a job.
    *
-   * @param job Undefined unless it's parked in this level.
+   * @param job Undefined unless it's parked in this class.
    * @param heldKey Its key, if a lease has it.
    */
   follow(offset: number, job: ParkedJob | undefined, heldKey?: KeyId): void {
-    this.#timetable.follow(offset, job);
+    this.#dueTimes.follow(offset, job);
     if (job?.state !== "retry") {
       this.lines.removeRetry(offset);
-      this.#keyed(offset);
+      this.#unblockHash(offset);
       return;
     }
     const key = job.hash === noKey ? noKey : (heldKey ?? this.lines.retries.get(offset));
@@ -154,8 +155,10 @@ export class PriorityClass {
     }
   }
 
-  /** A retry no longer has to hold up all keys with its hash. */
-  #keyed(offset: number): void {
+  /**
+   * Unblocks the keys that share a retry's hash, once its key is known or it's no longer a retry.
+   */
+  #unblockHash(offset: number): void {
     const hash = this.#unkeyed.take(offset);
     if (hash !== undefined) this.lines.holdHash(hash, -1);
   }
@@ -165,34 +168,34 @@ export class PriorityClass {
     const unkeyed = this.#unkeyed.firsts({ below: startOffset });
     for (const offset of this.lines.retries.offsetsBelow(startOffset).concat(unkeyed))
       this.follow(offset, undefined);
-    this.#timetable.trimmed(startOffset);
+    this.#dueTimes.trimmed(startOffset);
   }
 
   /**
-   * Notes which jobs are due now, and drops old dead ones. Call this after `first` has had its
-   * chance. Otherwise, jobs that become due faster than they are read would keep all from starting.
+   * Marks jobs as due, and drops expired dead ones. Call this after `first`. Otherwise, no job
+   * would start while jobs become due faster than they are read.
    *
    * @returns The time until the next job is due or is dropped.
    */
   wake(dropOld?: (offsets: readonly number[]) => void): number {
     const nowMs = this.#parts.replica.nowMs();
-    // The end of the task leads to another call.
+    // `wake` is called again when that task ends.
     if (this.#tasks.has(this.#names.due)) return Infinity;
     if (
-      this.#timetable.wake(nowMs, (offset) => this.lines.offer(offset)) &&
-      !this.#timetable.isWaking
+      this.#dueTimes.wake(nowMs, (offset) => this.lines.offer(offset)) &&
+      !this.#dueTimes.isWaking
     )
       this.#parts.onChange();
-    const old = dropOld === undefined ? [] : this.#timetable.takeExpired(nowMs, changeJobsMax);
+    const old = dropOld === undefined ? [] : this.#dueTimes.takeExpired(nowMs, changeJobsMax);
     if (old.length > 0) dropOld?.(old);
-    return this.#timetable.nextMs - nowMs;
+    return this.#dueTimes.nextMs - nowMs;
   }
 
   /** The job to start next. If it has to be read first, starts that and returns undefined. */
   get first(): KeyedJob | undefined {
     const { replica, queue } = this.#parts;
     this.unknownFrom = 0;
-    if (this.#timetable.isWaking || this.#tasks.has(this.#names.due)) return undefined;
+    if (this.#dueTimes.isWaking || this.#tasks.has(this.#names.due)) return undefined;
     if (this.#unkeyed.lowest !== undefined)
       this.#tasks.start(this.#names.retries, async () => this.#readRetries());
     const { endOffset } = replica.logs.boundsOf(queue.log);
@@ -201,7 +204,7 @@ export class PriorityClass {
     while (this.#hasTime()) {
       if (this.#fillGap()) continue;
       const job = this.lines.first;
-      const due = this.#freeFrom === undefined ? this.#timetable.firstDuePage * pageJobs : Infinity;
+      const due = this.#freeFrom === undefined ? this.#dueTimes.firstDuePage * pageJobs : Infinity;
       const next = this.next.skipClosed(this.#freeFrom);
       const ready = job?.offset ?? Infinity;
       if (due <= Math.min(ready, next)) {
@@ -213,11 +216,11 @@ export class PriorityClass {
         if (this.#seek()) continue;
         if (Math.min(ready, due) === Infinity) this.#searchedTo(next);
         return undefined;
-      } else if (!hasWoken && this.#timetable.isBehind(replica)) {
+      } else if (!hasWoken && this.#dueTimes.isBehind(replica)) {
         // The open job may be due too, and mustn't overtake a parked one that is due as early.
         hasWoken = true;
         this.wake();
-        if (this.#timetable.isWaking) return undefined;
+        if (this.#dueTimes.isWaking) return undefined;
       } else if (!this.#readOpen(next, Math.min(ready, due) < Infinity)) return undefined;
     }
     return undefined;
@@ -228,7 +231,7 @@ export class PriorityClass {
       this.unknownFrom = offset;
   }
 
-  /** Passes over open jobs of other levels. @returns False if it has to wait. */
+  /** Skips the open jobs of other classes. @returns False if it has to wait. */
   #seek(): boolean {
     const { index, queue } = this.#parts;
     const { offset } = this.next;
@@ -238,7 +241,11 @@ export class PriorityClass {
     return hasBlock;
   }
 
-  /** Takes a step of the search. @returns False if it must wait for a later turn. */
+  /**
+   * Charges one search step to the work budget.
+   *
+   * @returns False if it must wait for a later turn.
+   */
   #hasTime(): boolean {
     this.#stepsLeft -= 1;
     if (this.#stepsLeft >= 0) return true;
@@ -254,17 +261,17 @@ export class PriorityClass {
   }
 
   /**
-   * Adds the next open job to its line, or passes over a whole block of keys that are held up.
+   * Adds the next open job to its key queue, or skips a whole block whose keys are all blocked.
    *
-   * @param isNeeded True if a parked job with a higher offset is due. The queue must then read on
-   *   despite the limits, because only running parked jobs makes room.
+   * @param isNeeded True if a parked job with a higher offset is due. The queue must then keep
+   *   reading despite the limits, because only running parked jobs frees capacity.
    * @returns False if it has to wait.
    */
   #readOpen(offset: number, isNeeded: boolean): boolean {
     const { index, queue } = this.#parts;
     if (this.#tasks.has(this.#names.open)) return false;
     if (this.#freeFrom === undefined && this.#parking.hasStragglers(offset)) {
-      // A job that its level hasn't read may have a delay, or be no job at all.
+      // A job that its class hasn't read may have a delay, or be no job at all.
       const to = this.#parts.readTo();
       if (to > queue.jobs.floor)
         this.#tasks.start("stragglers", async () => this.#parking.parkStragglers(to));
@@ -287,7 +294,8 @@ export class PriorityClass {
   }
 
   /**
-   * True once for records with delays among them. Parking these first lets one call take the rest.
+   * True the first time that the search enters a block with delayed jobs. Parking those first lets
+   * a single call take all the others.
    */
   #entersTimed(block: Block, offset: number): boolean {
     if (block.timed === undefined || offset < this.#enteredTo) return false;
@@ -308,7 +316,7 @@ export class PriorityClass {
   }
 
   /**
-   * Searches one block for the next jobs of a line that has run empty.
+   * Refills an empty key queue from one block of its gap.
    *
    * @returns False if it can't.
    */
@@ -328,7 +336,9 @@ export class PriorityClass {
     return true;
   }
 
-  /** The jobs of a gap in a block that have been added to their line before, and still wait. */
+  /**
+   * The jobs of a gap within one block that were added to their key queue before, and still wait.
+   */
   #jobsIn(block: Block, { key, from, to }: Gap): number[] {
     const { jobs } = this.#parts.queue;
     const offsets: number[] = [];
@@ -339,9 +349,9 @@ export class PriorityClass {
       if (!(job === undefined ? this.next.fits(block, offset) : this.has(job))) continue;
       if (job === undefined) {
         if (offset < this.next.offset && jobs.isOpen(offset)) offsets.push(offset);
-      } else if (isWaiting(job) && this.#timetable.isDue(job)) offsets.push(offset);
+      } else if (isWaiting(job) && this.#dueTimes.isDue(job)) offsets.push(offset);
       // The job may have been due before the time was corrected.
-      else if (isWaiting(job)) this.#timetable.follow(offset, job);
+      else if (isWaiting(job)) this.#dueTimes.follow(offset, job);
     }
     this.#stepsLeft -= offsets.length / 4;
     return offsets;
@@ -349,11 +359,11 @@ export class PriorityClass {
 
   /** Starts to read the keys of the lowest due jobs. @returns False if their pages have none. */
   #fetchDue(): boolean {
-    const timetable = this.#timetable;
+    const dueTimes = this.#dueTimes;
     const offsets: number[] = [];
     for (let pages = 0; pages < duePagesMax && offsets.length < pageJobs; pages += 1) {
-      if (timetable.firstDuePage === Infinity) break;
-      offsets.push(...timetable.fetch());
+      if (dueTimes.firstDuePage === Infinity) break;
+      offsets.push(...dueTimes.fetch());
       this.#stepsLeft -= 100;
     }
     if (offsets.length === 0) return false;
@@ -361,7 +371,7 @@ export class PriorityClass {
       try {
         await this.#readKeys(offsets, ({ offset, key }) => this.lines.add(offset, key));
       } catch (error) {
-        for (const offset of offsets) timetable.recheck(pageOf(offset));
+        for (const offset of offsets) dueTimes.recheck(pageOf(offset));
         throw error;
       }
     });
@@ -372,7 +382,7 @@ export class PriorityClass {
     const offsets = this.#unkeyed.firsts({ countMax: changeJobsMax });
     await this.#readKeys(offsets, (job) => {
       if (this.#unkeyed.get(job.offset) !== undefined) this.lines.addRetry(job);
-      this.#keyed(job.offset);
+      this.#unblockHash(job.offset);
     });
   }
 
@@ -385,7 +395,7 @@ export class PriorityClass {
   }
 }
 
-/** True for a parked job that takes its place in its line by offset, once it is due. */
+/** True for a parked job that joins its key queue in offset order, once it is due. */
 function isWaiting(job: ParkedJob | undefined): boolean {
   return job?.state === "waiting" || job?.state === "delayed";
 }

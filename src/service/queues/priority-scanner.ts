@@ -1,25 +1,27 @@
 /**
- * Moves the positions of all levels past the jobs of other levels, even while no worker asks. So
- * an urgent job is found at once behind a long backlog. Now and then, it stores each level's floor
- * in the table, so that the next leader doesn't read the backlog again (ADR-0081).
+ * Scans a queue's log in the background for the next job of each priority class, even while no
+ * worker asks. So an urgent job is found at once behind a long backlog. It periodically stores each
+ * class's floor in the table, so that the next leader doesn't read the backlog again (ADR-0081).
  */
 import type { PriorityClass, PriorityClassParts } from "./priority-class.js";
 import { Tasks } from "./tasks.js";
 
-/** Shares of `aheadMax`: after how many jobs it looks again, and stores the floors again. */
+/**
+ * The number of jobs between scans, and between stores of the floors, as fractions of `aheadMax`.
+ */
 const shares = { look: 1 / 1000, store: 1 / 100 };
 
 export class PriorityScanner {
   readonly #parts: PriorityClassParts;
-  readonly #levels: readonly PriorityClass[];
-  /** Apart from the queue's other tasks, which workers' calls wait for. */
+  readonly #classes: readonly PriorityClass[];
+  /** Separate from the queue's other tasks, because workers' calls wait for those. */
   readonly #tasks: Tasks;
-  /** How many jobs had been added or closed when the last look began. */
-  #lookedAt = -Infinity;
+  /** How many jobs had been added or closed when the last scan began. */
+  #scannedAt = -Infinity;
 
-  constructor(parts: PriorityClassParts, levels: readonly PriorityClass[]) {
+  constructor(parts: PriorityClassParts, classes: readonly PriorityClass[]) {
     this.#parts = parts;
-    this.#levels = levels;
+    this.#classes = classes;
     this.#tasks = new Tasks(parts.clock, parts.onChange);
   }
 
@@ -32,20 +34,20 @@ export class PriorityScanner {
     const { replica, queue, limits } = this.#parts;
     const { endOffset } = replica.logs.boundsOf(queue.log);
     const count = endOffset + queue.jobs.floor + queue.jobs.closedCount;
-    if (count <= this.#lookedAt + limits.aheadMax * shares.look) return;
+    if (count <= this.#scannedAt + limits.aheadMax * shares.look) return;
     this.#tasks.start("survey", async () => {
-      await this.#look(endOffset);
+      await this.#scan(endOffset);
       await this.#store();
-      this.#lookedAt = count;
+      this.#scannedAt = count;
     });
   }
 
-  /** The lowest position moves first, so that all share their reads. */
-  async #look(to: number): Promise<void> {
+  /** Always advances the lowest position, so that the classes share their reads. */
+  async #scan(to: number): Promise<void> {
     const { replica, queue, index } = this.#parts;
     while (!this.#tasks.isClosed) {
-      for (const { floor, next } of this.#levels) next.skipClosed(floor.skipClosed());
-      const [lowest] = this.#levels
+      for (const { floor, next } of this.#classes) next.skipClosed(floor.skipClosed());
+      const [lowest] = this.#classes
         .flatMap(({ floor, next }) => [floor, next])
         .filter(({ offset, isAtJob }) => offset < to && !isAtJob)
         .sort((one, other) => one.offset - other.offset);
@@ -57,7 +59,7 @@ export class PriorityScanner {
 
   async #store(): Promise<void> {
     const { queue, limits, change } = this.#parts;
-    const floors = this.#levels.map(({ floor }) => floor.offset);
+    const floors = this.#classes.map(({ floor }) => floor.offset);
     const gains = floors.map(
       (floor, nth) => floor - Math.max(queue.jobs.floor, queue.levelFloors?.[nth] ?? 0),
     );

@@ -1,6 +1,6 @@
 /**
- * What the queues of a leader know together about the processes of their workers: which jobs each
- * one runs, whether those only wait for other jobs, and whether it's reserved (isolation.ts).
+ * Tracks worker processes across all queues of a leader: which jobs each one runs, whether those
+ * only wait for other jobs, and whether it's reserved (isolation.ts).
  *
  * A call of `job()` names its process, but not the handler that has made it. So each waiting call
  * counts for one job that was already running when the call began (ADR-0075).
@@ -12,7 +12,10 @@ export interface Reservation {
   readonly process: string;
   readonly sinceMs: number;
   untilMs: number;
-  /** The leases that keep it. A leader may take over one of an earlier term while another runs. */
+  /**
+   * The number of leases that hold it. A leader may adopt an earlier term's lease while another
+   * runs.
+   */
   leaseCount: number;
 }
 
@@ -41,7 +44,9 @@ class Starts {
   }
 }
 
-/** A program's clock may run a little faster. Its wait must not seem older than its job. */
+/**
+ * Allows for a client's clock running slightly fast, so that a wait never seems older than its job.
+ */
 const slowerRate = 0.99;
 
 export class Processes {

@@ -1,5 +1,5 @@
 /**
- * What handlers have reported about their jobs, for all queues of a leader. It's never stored.
+ * Keeps the progress that handlers report, for all queues of a leader. It's only in memory.
  *
  * Invariant: all values together stay within `bytesMax`. A value that doesn't fit is dropped.
  * Tested in `test/unit/service/queues/priorities.test.ts`: "a leader drops progress beyond its

@@ -61,7 +61,7 @@ export interface QueuesParts extends Pick<DispatcherParts, "replica" | "clock" |
 
 /** What findings need to know about a queue. */
 export interface QueueProblem extends Pick<api.QueueStatus, "log" | "name" | "skipped"> {
-  /** True while the queue can't read on, because the cluster has too many parked jobs. */
+  /** True while the queue can't read new jobs, because the cluster has too many parked jobs. */
   readonly isStalled: boolean;
   /** True while old jobs start before urgent ones, because the table is large. */
   readonly isCrowded?: boolean;
@@ -78,7 +78,7 @@ export const queueLimits: QueueLimits = { aheadMax: 1_000_000, parkedMax: 2_000_
 /** How long a status waits for delayed jobs to be found. Until then, they count as waiting. */
 const scanWaitMs = 1000;
 const startsPerTurn = 250;
-/** Well below the second after which a worker gives up on a silent node. */
+/** Limits `holdBack` to well below the second after which a worker gives up on a silent node. */
 const electionWaitMs = 400;
 
 export class Queues {
@@ -92,7 +92,7 @@ export class Queues {
   #starting: Promise<void> | undefined;
   #isClosed = false;
   #results: ResultSearch | undefined;
-  /** The check of a log of events must see the settings of all earlier calls. */
+  /** Serializes changes of `events`, because each check must see the settings of earlier calls. */
   readonly #eventChanges = new Semaphore({ placesMax: 1, waitingMax: queueCountMax });
   readonly #unsubscribe: () => void;
 
@@ -128,7 +128,7 @@ export class Queues {
     [this.#term, this.#shared, this.#starting] = [0, undefined, undefined];
   }
 
-  /** Gives the queues their dispatchers, some in each turn. A call needn't wait for its queue's. */
+  /** Creates the dispatchers, some per turn of the event loop. A call creates its own on demand. */
   #start(queues: Queue[], term: number): void {
     if (term !== this.#term) return;
     for (const { queue } of queues.splice(0, startsPerTurn)) this.#dispatcherOf(queue);
@@ -156,7 +156,7 @@ export class Queues {
     if (this.#term === 0) throw this.#isClosed ? stopping() : noLeaderError(replica);
   }
 
-  /** The queue that a request names. A leader confirms that it still leads before it denies one. */
+  /** Finds a request's queue. Confirms leadership before it reports that the queue is unknown. */
   async #find({ log, logId, name, id }: api.InQueue): Promise<Dispatcher> {
     const { replica, logs } = this.#parts;
     for (let isConfirmed = false; ; isConfirmed = true) {
@@ -181,7 +181,7 @@ export class Queues {
     const { dispatcher, isNew } = await (hasEvents
       ? this.#eventChanges.run(undefined, put)
       : put());
-    // A restored log of events may have missed erasures.
+    // A restored event log may have missed erasures.
     if (hasEvents) this.#parts.replica.state.cleaning.onChange?.(dispatcher.queue.log);
     const counting = await this.#scan([dispatcher]);
     return { queue: await this.#status(dispatcher, request.log, counting), isNew };
@@ -226,7 +226,7 @@ export class Queues {
         return this.#change({ type: "adopt", queue, settings, from: first });
       };
       const hasAdopted = mayAdopt && (await adopt());
-      // A caller with `ifNew` learns from this whether its options count.
+      // This tells a caller with `ifNew` whether its options were applied.
       isNew ||= hasAdopted && !isChange;
       if (isChange && !hasAdopted) await this.#change({ type: "set", queue, settings });
       if (given.paused === true) await dispatcher.whenStarted();
@@ -347,14 +347,14 @@ export class Queues {
         try {
           await dispatcher.backlog.scan();
         } catch (error) {
-          // The others would wait for the bucket too. They all still count at the next call.
+          // The remaining queues would wait for the bucket too, so leave them all as `counting`.
           if (isCold(dispatcher) && ProglogError.from(error).code === "unavailable") return;
         }
         counting.delete(dispatcher);
       }
     };
-    const lines = [dispatchers.filter((one) => !isCold(one)), dispatchers.filter(isCold)];
-    await waitFor(this.#parts.clock, Promise.all(lines.map(scanAll)), { timeoutMs: scanWaitMs });
+    const groups = [dispatchers.filter((one) => !isCold(one)), dispatchers.filter(isCold)];
+    await waitFor(this.#parts.clock, Promise.all(groups.map(scanAll)), { timeoutMs: scanWaitMs });
     return counting;
   }
 
@@ -397,8 +397,8 @@ export class Queues {
   }
 
   /**
-   * Holds back the error of a worker's call until there is a new leader, or for a moment. So
-   * workers come back at once, and don't slow down the election with their retries.
+   * Delays the error of a worker's call until there is a new leader, or for a short time. Workers
+   * then reach the new leader promptly, and don't slow down the election with retries.
    */
   async holdBack(signal: AbortSignal | undefined): Promise<void> {
     const { replica, clock } = this.#parts;
@@ -542,7 +542,7 @@ export class Queues {
     if (typeof given.events === "string") checkEventLog(replica.state, log, given.events);
     const format = formatForQueue(given);
     if (format > formatFor.queues) await replica.formats.ensure(format);
-    // What the format can't store is a default, which holds anyway.
+    // Any setting that the format can't store has its default value, so dropping it is safe.
     return settingsInFormat(Math.max(formatFor.queues, replica.formats.applied), given);
   }
 
@@ -577,7 +577,10 @@ export class Queues {
     return fault === undefined ? dispatcher.events.ofStep(step, lease) : jobError(fault);
   }
 
-  /** A read that must come before `stepOf`, because the event needs an earlier leader's job. */
+  /**
+   * Returns a read to run before `stepOf`, if the job's event needs a record that this leader
+   * hasn't read.
+   */
   readFor(job: api.JobFinish): (() => Promise<void>) | undefined {
     const events = this.#dispatcherFor(job)?.events;
     const offset = events?.isOn === true ? parseLease(job.lease)?.offset : undefined;
@@ -600,13 +603,13 @@ export class Queues {
     const free = this.#dispatchers.get(queue)?.backlog.keep([offset]);
     return (isOpen) => {
       const index = isOpen ? replica.status().lastIndex : 0;
-      const look = (): void => {
+      const check = (): void => {
         if (replica.appliedIndex < index) return;
         end();
         free?.();
       };
-      const end = replica.onApplied(look);
-      look();
+      const end = replica.onApplied(check);
+      check();
     };
   }
 }

@@ -1,14 +1,15 @@
 /**
- * Which of the jobs that the leader has found may start next.
+ * Decides which of the jobs that the leader has read may start next, keeping each key's order.
  *
- * The jobs of a key stand in a line by offset, except that a retry stands first. Only the first job
- * of a line may start, and only while no job of that line is held. Jobs without a key need no line.
+ * Each key has a key queue (or "line") of jobs in offset order, except that a retry comes first.
+ * Only its first job may start, and only while no job with that key is leased. Jobs without a key
+ * need no key queue.
  *
- * A line keeps only its first jobs. Of the others, it remembers where to look for them. So a key
- * with a million jobs takes no more memory than one with a thousand. Retries are kept apart, so a
- * key that has nothing but a retry needs no object.
+ * A key queue buffers only its first jobs. For the rest, it remembers a range of offsets, called
+ * its gap. So a key with a million jobs takes no more memory than one with a thousand. Retries are
+ * kept separately, so a key that has only a retry needs no object.
  *
- * Nobody tells a line that one of its jobs is finished. It drops such jobs when they come first.
+ * Finished jobs are removed lazily, when they reach the front of their key queue.
  */
 import { present } from "../../common/assert.js";
 import { SortedPairs } from "../../state-machine/queues/sorted-pairs.js";
@@ -21,21 +22,21 @@ import { JobValues } from "./job-values.js";
 export interface KeyedJob {
   readonly offset: number;
   readonly key: KeyId;
-  /** Only from the backlog of a queue with priorities. */
+  /** The priority rank. Only `Backlog` sets it, and only if the queue has priorities. */
   readonly level?: number | undefined;
 }
 
-/** Where a line has jobs that it doesn't keep. */
+/** The range of offsets in which a key has jobs that aren't buffered. */
 export interface Gap {
   readonly key: KeyId;
-  /** The first offset to look at; Infinity if the line keeps all its jobs. */
+  /** The first offset to search; Infinity if all of the key's jobs are buffered. */
   readonly from: number;
   /** The offset after the last one. */
   readonly to: number;
 }
 
 interface KeyQueue extends Gap {
-  /** Rising, and all below `from`. */
+  /** The buffered jobs, ascending, and all below `from`. */
   offsets: number[];
   heldCount: number;
   from: number;
@@ -45,19 +46,19 @@ interface KeyQueue extends Gap {
 export interface ReadyJobsParts {
   /** False if the jobs of a key may run at the same time. */
   readonly isOrdered: boolean;
-  /** How many more jobs the lines of all queues may keep. Each line may keep one beyond that. */
+  /** How many more jobs all queues together may buffer. Each key may always buffer one. */
   readonly room: { jobs: number };
-  /** True for a job that is open, or parked for another reason than a retry or its death. */
+  /** True for a job that is open, or is parked but neither a retry nor dead. */
   readonly isWaiting: (offset: number) => boolean;
   /** True for a retry that isn't due. Call `offer` when that ends. */
   readonly isEarly: (offset: number) => boolean;
-  /** False if a job can't start, whatever its line. Call `offer` when that ends. */
+  /** False if a job can't start, even if it's next for its key. Call `offer` when that ends. */
   readonly isFree: (job: KeyedJob) => boolean;
 }
 
-const lineJobsMax = 1000;
-/** A shorter line is copied to add a job, because an array that grows reserves 16 more places. */
-const shortLineJobs = 4;
+const bufferedJobsMax = 1000;
+/** Shorter arrays are copied to add a job, because growing an array reserves 16 more slots. */
+const shortQueueJobs = 4;
 
 export class ReadyJobs {
   readonly #parts: ReadyJobsParts;
@@ -68,27 +69,25 @@ export class ReadyJobs {
   #ready = newReady();
   /** By offset: jobs that would be ready if they were free. */
   readonly #unfree = new Map<number, KeyedJob>();
-  /**
-   * The lines that have run empty. The lowest comes first, so that neighbours share their reads.
-   */
+  /** The gaps of empty key queues, lowest first, so that neighbours share their reads. */
   readonly #gaps = new Heap<Gap>(
     ({ from }) => from,
     ({ key, from }) => this.#lines.get(key)?.from === from,
   );
-  /** A hash and 0, once for each job that holds up all keys with that hash. */
+  /** A multiset of hashes, as pairs with 0: one for each job that blocks all keys with its hash. */
   readonly #hashHolds = new SortedPairs();
   /** The hash and the id of each key that waits for such jobs. */
-  #heldUp = new SortedPairs();
+  #blocked = new SortedPairs();
 
   constructor(parts: ReadyJobsParts) {
     this.#parts = parts;
   }
 
-  /** Gives the room of all lines back to the other queues. */
+  /** Empties all key queues, and returns their capacity to the shared limit. */
   clear(): void {
     for (const { offsets } of this.#lines.values())
       this.#parts.room.jobs += offsets.splice(0).length;
-    this.#heldUp = new SortedPairs();
+    this.#blocked = new SortedPairs();
     this.#lines.clear();
     this.#unfree.clear();
     this.#ready = newReady();
@@ -96,39 +95,40 @@ export class ReadyJobs {
 
   /** Adds a waiting job. Adding it again does no harm. */
   add(offset: number, key: KeyId): void {
-    const line = this.#lineOf(key);
-    if (line === undefined) this.#ready.push({ offset, key });
-    else if (this.#keep(line, offset) && line.offsets[0] === offset) this.#advance(key);
+    const keyQueue = this.#keyQueueOf(key);
+    if (keyQueue === undefined) this.#ready.push({ offset, key });
+    else if (this.#buffer(keyQueue, offset) && keyQueue.offsets[0] === offset) this.#advance(key);
   }
 
-  /** @returns False if the job is left in the line's gap. */
-  #keep(line: KeyQueue, offset: number): boolean {
+  /** @returns False if the job is left in the key queue's gap. */
+  #buffer(keyQueue: KeyQueue, offset: number): boolean {
     const { room } = this.#parts;
-    let { offsets } = line;
-    line.to = Math.max(line.to, offset + 1);
-    if (offset >= line.from) return false;
-    const place = offsets.findLastIndex((other) => other <= offset) + 1;
-    if (place > 0 && offsets[place - 1] === offset) return true;
-    if (offsets.length < shortLineJobs)
-      line.offsets = offsets = offsets.toSpliced(place, 0, offset);
-    else if (place === offsets.length) offsets.push(offset);
-    else offsets.splice(place, 0, offset);
-    if (offsets.length === 1 || (offsets.length <= lineJobsMax && room.jobs > 0)) room.jobs -= 1;
-    else line.from = present(offsets.pop(), "a full line has a job");
-    return offset < line.from;
+    let { offsets } = keyQueue;
+    keyQueue.to = Math.max(keyQueue.to, offset + 1);
+    if (offset >= keyQueue.from) return false;
+    const position = offsets.findLastIndex((other) => other <= offset) + 1;
+    if (position > 0 && offsets[position - 1] === offset) return true;
+    if (offsets.length < shortQueueJobs)
+      keyQueue.offsets = offsets = offsets.toSpliced(position, 0, offset);
+    else if (position === offsets.length) offsets.push(offset);
+    else offsets.splice(position, 0, offset);
+    if (offsets.length === 1 || (offsets.length <= bufferedJobsMax && room.jobs > 0))
+      room.jobs -= 1;
+    else keyQueue.from = present(offsets.pop(), "a full line has a job");
+    return offset < keyQueue.from;
   }
 
   /**
-   * Leaves all jobs of a range in the gaps of their lines, without looking at each.
+   * Leaves all jobs of a range in the gaps of their key queues, without looking at each.
    *
-   * @param keys The different keys of these jobs.
-   * @returns False if the line of one key may want some of them.
+   * @param keys The distinct keys of these jobs.
+   * @returns False if some of the jobs may have to be buffered.
    */
   passOver(keys: readonly KeyId[], range: { readonly from: number; readonly to: number }): boolean {
     for (const key of keys) {
-      const line = this.#lines.get(key);
-      if (line === undefined || line.from > range.from) return false;
-      line.to = Math.max(line.to, range.to);
+      const keyQueue = this.#lines.get(key);
+      if (keyQueue === undefined || keyQueue.from > range.from) return false;
+      keyQueue.to = Math.max(keyQueue.to, range.to);
     }
     return true;
   }
@@ -140,20 +140,20 @@ export class ReadyJobs {
   }
 
   /**
-   * Gives the line that `gap` has returned its next jobs, as far as it has room.
+   * Refills the key queue that `gap` has returned, up to its capacity.
    *
-   * @param offsets Its waiting jobs from the start of its gap up to `to`, rising.
+   * @param offsets Its waiting jobs from the start of its gap up to `to`, ascending.
    */
   fill({ key }: Gap, offsets: Iterable<number>, to: number): void {
-    const line = this.#lines.get(key);
-    if (line === undefined) return;
+    const keyQueue = this.#lines.get(key);
+    if (keyQueue === undefined) return;
     this.#gaps.pop();
-    line.from = to < line.to ? to : Infinity;
-    for (const offset of offsets) if (!this.#keep(line, offset)) break;
+    keyQueue.from = to < keyQueue.to ? to : Infinity;
+    for (const offset of offsets) if (!this.#buffer(keyQueue, offset)) break;
     this.#advance(key);
   }
 
-  /** Puts a job that has failed at the front of its line. */
+  /** Puts a job that has failed at the front of its key queue. */
   addRetry({ offset, key }: KeyedJob): void {
     this.#retries.set(offset, key);
     this.offer(offset);
@@ -162,7 +162,7 @@ export class ReadyJobs {
   /** Call this when a job isn't a retry any more. */
   removeRetry(offset: number): void {
     const key = this.#retries.take(offset);
-    if (key !== undefined && this.#needsLine(key)) this.#advance(key);
+    if (key !== undefined && this.#needsKeyQueue(key)) this.#advance(key);
   }
 
   /** The key of each retry, by offset. */
@@ -170,21 +170,21 @@ export class ReadyJobs {
     return this.#retries;
   }
 
-  /** Counts the jobs of a key that are held, and lets their line move on. */
+  /** Updates a key's number of leased jobs. At zero, its next job can become ready. */
   hold(key: KeyId, change: 1 | -1): void {
-    const line = this.#lineOf(key);
-    if (line === undefined) return;
-    line.heldCount += change;
+    const keyQueue = this.#keyQueueOf(key);
+    if (keyQueue === undefined) return;
+    keyQueue.heldCount += change;
     this.#advance(key);
   }
 
-  /** No job that waits behind this held one has a lower offset. Infinity if none is known. */
+  /** A lower bound for the offsets that wait behind this leased job; Infinity if none is known. */
   behind({ offset, key }: KeyedJob): number {
-    const line = this.#lines.get(key);
-    if (line === undefined) return Infinity;
+    const keyQueue = this.#lines.get(key);
+    if (keyQueue === undefined) return Infinity;
     const first = this.#retries.firstWith(key);
     const retry = first === offset ? this.#retries.firstWith(key, offset + 1) : first;
-    return retry ?? line.offsets.find((other) => other !== offset) ?? line.from;
+    return retry ?? keyQueue.offsets.find((other) => other !== offset) ?? keyQueue.from;
   }
 
   /** Like `hold`, for a job of an earlier term whose record hasn't been read. */
@@ -192,7 +192,7 @@ export class ReadyJobs {
     if (change > 0) this.#hashHolds.add(hash, 0);
     else this.#hashHolds.delete(hash, 0);
     if (change > 0 || this.#hashHolds.get(hash) !== undefined) return;
-    for (let key = this.#heldUp.take(hash); key !== undefined; key = this.#heldUp.take(hash))
+    for (let key = this.#blocked.take(hash); key !== undefined; key = this.#blocked.take(hash))
       this.#advance(key);
   }
 
@@ -201,7 +201,7 @@ export class ReadyJobs {
     const key = this.#unfree.get(offset)?.key ?? this.#retries.get(offset);
     if (key === undefined) return;
     this.#unfree.delete(offset);
-    if (this.#needsLine(key)) this.#advance(key);
+    if (this.#needsKeyQueue(key)) this.#advance(key);
     else if (this.#isDue(offset)) this.#ready.push({ offset, key });
   }
 
@@ -213,14 +213,14 @@ export class ReadyJobs {
   /** The job with the lowest offset that may start. */
   get first(): KeyedJob | undefined {
     for (let job = this.#ready.peek(); job !== undefined; job = this.#ready.peek()) {
-      const hasLine = this.#needsLine(job.key);
-      const isNext = hasLine
+      const hasKeyQueue = this.#needsKeyQueue(job.key);
+      const isNext = hasKeyQueue
         ? this.#nextOf(job.key, this.#lines.get(job.key)) === job.offset
         : this.#isDue(job.offset);
       if (isNext && this.#parts.isFree(job)) return job;
       this.#ready.pop();
       if (isNext) this.#unfree.set(job.offset, job);
-      else if (hasLine) this.#advance(job.key);
+      else if (hasKeyQueue) this.#advance(job.key);
     }
     return undefined;
   }
@@ -230,15 +230,15 @@ export class ReadyJobs {
     return this.#retries.get(offset) === undefined ? isWaiting(offset) : !isEarly(offset);
   }
 
-  /** The job of a line that may start, if it is free. */
-  #nextOf(key: KeyId, line: KeyQueue | undefined): number | undefined {
+  /** The job of a key queue that may start, if it is free. */
+  #nextOf(key: KeyId, keyQueue: KeyQueue | undefined): number | undefined {
     const { isWaiting, isEarly, room } = this.#parts;
-    const { offsets = [], heldCount = 0 } = line ?? {};
+    const { offsets = [], heldCount = 0 } = keyQueue ?? {};
     if (heldCount > 0) return undefined;
     for (; offsets[0] !== undefined && !isWaiting(offsets[0]); offsets.shift()) room.jobs += 1;
     const hash = hashOf(key);
     if (this.#hashHolds.get(hash) !== undefined) {
-      if (this.#heldUp.get(hash, key) !== key) this.#heldUp.add(hash, key);
+      if (this.#blocked.get(hash, key) !== key) this.#blocked.add(hash, key);
       return undefined;
     }
     const retry = this.#retries.firstWith(key);
@@ -246,28 +246,30 @@ export class ReadyJobs {
     return retry ?? offsets[0];
   }
 
-  /** Makes a line's next job ready, asks for more jobs, or forgets the line if it has none. */
+  /**
+   * Makes a key's next job ready, requests a refill, or deletes its key queue if no job is left.
+   */
   #advance(key: KeyId): void {
-    const line = this.#lines.get(key);
-    const offset = this.#nextOf(key, line);
+    const keyQueue = this.#lines.get(key);
+    const offset = this.#nextOf(key, keyQueue);
     if (offset !== undefined) this.#ready.push({ offset, key });
-    if (line === undefined || line.heldCount + line.offsets.length > 0) return;
-    const { from, to } = line;
+    if (keyQueue === undefined || keyQueue.heldCount + keyQueue.offsets.length > 0) return;
+    const { from, to } = keyQueue;
     if (from === Infinity) this.#lines.delete(key);
     else if (this.#retries.firstWith(key) === undefined) this.#gaps.push({ key, from, to });
   }
 
-  #needsLine(key: KeyId): boolean {
+  #needsKeyQueue(key: KeyId): boolean {
     return key !== noKey && this.#parts.isOrdered;
   }
 
-  #lineOf(key: KeyId): KeyQueue | undefined {
-    if (!this.#needsLine(key)) return undefined;
+  #keyQueueOf(key: KeyId): KeyQueue | undefined {
+    if (!this.#needsKeyQueue(key)) return undefined;
     const known = this.#lines.get(key);
     if (known !== undefined) return known;
-    const line = { key, offsets: [], heldCount: 0, from: Infinity, to: 0 };
-    this.#lines.set(key, line);
-    return line;
+    const keyQueue = { key, offsets: [], heldCount: 0, from: Infinity, to: 0 };
+    this.#lines.set(key, keyQueue);
+    return keyQueue;
   }
 }
 

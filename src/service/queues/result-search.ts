@@ -2,10 +2,11 @@
  * Finds a job's result in a log, so that no client downloads the results of other jobs (ADR-0090).
  *
  * Only a header says whose result a record is, so a search reads the key's records one by one.
- * Collecting a batch would then cost the square of its size. So searches remember the lowest and
- * the highest job of each stretch that they have read, and later ones skip it.
+ * Collecting the results of a batch would then take quadratic time. So searches cache the lowest
+ * and the highest job of each range that they have read, and later searches skip ranges that can't
+ * have their job.
  *
- * Invariant: a search never skips its result, because a stretch of a log can only lose records.
+ * Invariant: a search never skips its result, because a range of a log can only lose records.
  * Tested in `test/unit/service/queues/result-search.test.ts`: "finds results in any order".
  */
 import { eventIn } from "../../common/api/job-events.js";
@@ -20,7 +21,7 @@ import type { LogService, RangeStart, ReadOptions } from "../api.js";
 import type { ReaderMemory } from "../readers/reader-memory.js";
 import { batchesOf } from "../records/tails.js";
 
-/** Who waits for a search. */
+/** The caller of a search: its abort signal, and the memory limit for its reads. */
 export interface Searcher {
   readonly signal?: AbortSignal | undefined;
   readonly readers?: ReaderMemory | undefined;
@@ -33,7 +34,7 @@ interface Search extends ResultRequest {
   readonly wantsEvent?: true;
 }
 
-/** The records of one search in one block. Its next record is at `to`. */
+/** Summarizes the records that a search has read in one block. Its next record is at `to`. */
 interface SearchedRange {
   readonly from: number;
   to: number;
@@ -44,14 +45,14 @@ interface SearchedRange {
 const blockOffsets = 64;
 /** These limit the memory to about 15 MB. */
 const remembered = { stretchesMax: 20_000, keyLengthMax: 256 };
-/** After this time, a call says where to go on. */
+/** After this time, a call returns the offset at which to continue. */
 const callMs = 500;
 
 export class ResultSearch {
   readonly #clock: Pick<Clock, "now">;
   readonly #lane: Pick<Lane, "take">;
   /** By `nameOf`. */
-  readonly #stretches = new Map<string, SearchedRange>();
+  readonly #searchedRanges = new Map<string, SearchedRange>();
 
   constructor(clock: Pick<Clock, "now">, lane: Pick<Lane, "take">) {
     this.#clock = clock;
@@ -85,37 +86,37 @@ export class ResultSearch {
   ): Promise<FoundResult> {
     const prefix = `${request.queueId}/`;
     const wanted = `${prefix}${request.job}`;
-    let stretch: SearchedRange | undefined;
+    let searched: SearchedRange | undefined;
     for await (const batch of batches) {
       if (batch.records.length > 0) await this.#lane.take(batchWork(batch));
       for (const { offset, headers, value } of decodeBatch(batch)) {
-        if (stretch === undefined || blockOf(offset) > blockOf(stretch.from)) {
-          if (stretch !== undefined) this.#remember(request, { ...stretch, to: offset });
+        if (searched === undefined || blockOf(offset) > blockOf(searched.from)) {
+          if (searched !== undefined) this.#remember(request, { ...searched, to: offset });
           const next = this.#skip(request, offset);
           if (next > offset) return { offset: null, next };
-          stretch = { from: offset, to: offset, lowestJob: Infinity, highestJob: -Infinity };
+          searched = { from: offset, to: offset, lowestJob: Infinity, highestJob: -Infinity };
         }
         const name = headers?.[resultHeader];
         if (name === wanted && isWanted(request, value)) return { offset, next: null };
         const job = name?.startsWith(prefix) === true ? Number(name.slice(prefix.length)) : NaN;
-        if (job < stretch.lowestJob) stretch.lowestJob = job;
-        if (job > stretch.highestJob) stretch.highestJob = job;
+        if (job < searched.lowestJob) searched.lowestJob = job;
+        if (job > searched.highestJob) searched.highestJob = job;
       }
       if (this.#clock.now() >= untilMs) return { offset: null, next: batch.offset + batch.count };
     }
     return { offset: null, next: null };
   }
 
-  #remember(request: ResultRequest, stretch: SearchedRange): void {
+  #remember(request: ResultRequest, searched: SearchedRange): void {
     if ((request.key?.length ?? 0) > remembered.keyLengthMax) return;
-    if (this.#stretches.size >= remembered.stretchesMax) this.#stretches.clear();
-    this.#stretches.set(nameOf(request, stretch.from), stretch);
+    if (this.#searchedRanges.size >= remembered.stretchesMax) this.#searchedRanges.clear();
+    this.#searchedRanges.set(nameOf(request, searched.from), searched);
   }
 
   /** The first offset from here on at which the result may be. */
   #skip(request: ResultRequest, from: number): number {
     for (let offset = from; ;) {
-      const known = this.#stretches.get(nameOf(request, offset));
+      const known = this.#searchedRanges.get(nameOf(request, offset));
       if (known === undefined || offset < known.from) return offset;
       if (known.lowestJob <= request.job && request.job <= known.highestJob) return offset;
       offset = known.to;

@@ -1,7 +1,7 @@
 /**
- * A place in a queue's log that moves on to the next open job of one level.
+ * A position in a queue's log that advances to the next open job of one priority class.
  *
- * Invariant: `seek` passes no open job of that level.
+ * Invariant: `seek` never skips an open job of that class.
  * Tested in `test/unit/service/queues/priorities.test.ts`: "jobs start by level and then by offset,
  * but only with the setting".
  */
@@ -14,30 +14,30 @@ type ScanPositionParts = Pick<ParkingParts, "queue" | "index">;
 export class ScanPosition {
   offset: number;
   readonly #parts: ScanPositionParts;
-  readonly #level: number | undefined;
+  readonly #rank: number | undefined;
   /** The last job that was found. Its block may have left the cache since. */
   #found = -1;
 
-  /** @param level Undefined stands for all jobs. */
-  constructor(parts: ScanPositionParts, level: number | undefined, offset = 0) {
+  /** @param rank The priority rank to look for; undefined matches all jobs. */
+  constructor(parts: ScanPositionParts, rank: number | undefined, offset = 0) {
     this.#parts = parts;
-    this.#level = level;
+    this.#rank = rank;
     this.offset = offset;
   }
 
-  /** Moves on to an open job of any level, at least to `from`. @returns The new offset. */
+  /** Advances to an open job of any priority, at least to `from`. @returns The new offset. */
   skipClosed(from = 0): number {
     return (this.offset = this.#parts.queue.jobs.nextOpen(Math.max(this.offset, from)));
   }
 
-  /** True if the job at `offset` is known to have the level. */
+  /** True if the job at `offset` is known to be in this class. */
   get isAtJob(): boolean {
-    return this.#level === undefined || this.#found === this.offset;
+    return this.#rank === undefined || this.#found === this.offset;
   }
 
-  /** True if this job of a block has the level. */
+  /** True if this job of a block is in this class. */
   fits({ from, levels }: Block, offset: number): boolean {
-    return this.#level === undefined || (levels?.[offset - from] ?? 0) === this.#level;
+    return this.#rank === undefined || (levels?.[offset - from] ?? 0) === this.#rank;
   }
 
   /** Searches one block. @returns False if the index has to load it first. */

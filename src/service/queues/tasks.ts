@@ -1,14 +1,14 @@
 /**
  * The background work of one queue. Only one task of each name runs at a time.
  *
- * A task that fails isn't repeated here. Its name stays taken for a second, and then `onEnd` lets
- * the queue start it again. Reads fail while a record is damaged, and entries when the term ends.
+ * A failed task isn't retried here. Its name stays taken for a second, and then `onEnd` lets the
+ * queue start it again. Reads fail while a record is damaged, and proposals when the term ends.
  */
 import type { Clock } from "../../common/clock.js";
 
 const pauseMs = 1000;
 
-/** The tasks of a queue, and those of each of its levels. */
+/** The tasks of a queue, and those of each of its priority classes. */
 export type TaskName =
   | "parked"
   | "stragglers"

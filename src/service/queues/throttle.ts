@@ -1,11 +1,11 @@
 /**
- * The limits of one queue for all its workers: how many jobs run at once, and how many start in a
- * period.
+ * Enforces a queue's concurrency limit (`activeMax`) and rate limit (`startsMax` per period) across
+ * all its workers.
  *
- * A new leader doesn't know when jobs have started. So a leader reserves its starts in the table
- * before it uses them, and gives back what it doesn't need. The next leader counts the reserved
- * starts as if they had all happened at its election. It stores that time with them, because they
- * would never get old if each leader dated them anew.
+ * A new leader doesn't know when jobs have started. So a leader reserves starts in the table before
+ * it uses them, and returns those that it doesn't need. The next leader counts the reserved starts
+ * as if they had all happened at its election. It stores that time with them, because they would
+ * never expire if every new leader reset it.
  *
  * Invariant: the table never has fewer starts than the last period has had.
  * Asserted in `started`.
@@ -36,7 +36,7 @@ interface Burst {
 const burstsMax = 100;
 /** How long unused starts stay reserved. */
 const spareMs = 1000;
-/** The table keeps the starts of this many terms apart. */
+/** Maximum number of terms whose starts the table stores separately. */
 const termsMax = 16;
 /** Leaders' times may differ by this much. */
 const toleranceMs = 5000;
@@ -48,7 +48,10 @@ export class Throttle {
   #count = 0;
   /** How many of them were in earlier terms. */
   #earlierCount = 0;
-  /** The lowest number that an entry may still reserve. A term begins without any. */
+  /**
+   * Caps the usable starts, because a pending entry may lower the reservation to this number. It's
+   * 0 at the start of a term.
+   */
   #proposed = 0;
   #proposedMs = -Infinity;
 
@@ -108,7 +111,7 @@ export class Throttle {
     assert(this.#ownCount <= (this.#parts.queue.reserved ?? 0), "only reserved starts are used");
   }
 
-  /** Takes back starts of this moment whose jobs were never sent to a worker. */
+  /** Refunds starts counted at `startedMs` whose jobs were never sent to a worker. */
   unsent(count: number, startedMs: number): void {
     const burst = this.#bursts.find(
       ({ atMs, lastMs }) => atMs === undefined && lastMs >= startedMs,

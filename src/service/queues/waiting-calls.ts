@@ -1,6 +1,6 @@
 /**
- * The calls that wait for the jobs of one queue. Thousands of workers may be idle or busy, so
- * giving out a job must not look at all of them.
+ * The `take` calls that are long-polling one queue. A queue may have thousands of idle or busy
+ * workers, so leasing a job must not iterate over all of them.
  */
 import type { Lease, Worker } from "./leases.js";
 
@@ -21,7 +21,7 @@ export interface Waiting {
 
 export class WaitingCalls {
   readonly #all = new Map<Worker, Waiting>();
-  /** Those with room for a job, in the order of their arrival. */
+  /** The calls that ask for at least one job, in order of arrival. */
   readonly #wanting = new Set<Waiting>();
   #wanted = 0;
 
@@ -47,7 +47,7 @@ export class WaitingCalls {
     return Array.from(this.#wanting, ({ worker }) => worker);
   }
 
-  /** Yields each call that wants jobs, and again in turn while it gets one and has room left. */
+  /** Yields the calls round-robin. A call comes up again if it got a job and wants more. */
   *turns(): Generator<Waiting, void> {
     const again: Waiting[] = [];
     for (const calls of [this.#wanting, again]) {

@@ -1,12 +1,12 @@
 /**
- * Limits the memory for records that wait for the readers of one port (ADR-0071).
+ * Limits the memory of the records that are buffered for the readers of one port (ADR-0071).
  *
  * The size of records is known only once they are read. So a reader first takes one of a limited
- * number of places, and exchanges it for a share of the bytes when its first records are there. It
- * keeps that share until it has caught up. If others need the share of a reader that takes nothing,
- * that reader is cut off. Readers of small records at the end of a log need no share.
+ * number of permits, and exchanges it for a share of the bytes when its first records arrive. It
+ * keeps that share until it has caught up. A stalled reader is cut off if others need its share.
+ * Readers of small records at the end of a log need no share.
  *
- * A reader that waits for the bucket loses its place as soon as another reader needs one.
+ * A reader that waits for the bucket loses its permit as soon as another reader needs one.
  */
 import type { Clock } from "../../common/clock.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
@@ -16,14 +16,14 @@ import type { Delivery } from "../records/tails.js";
 import { SharePool } from "./share-pool.js";
 import type { Share } from "./share-pool.js";
 
-/** Records are in memory as they are stored, as they are encoded, and as they are sent. */
+/** A record is in memory three times: as stored, as encoded, and as sent. */
 const copies = 3;
 /** What a stream reads at once. */
 const readBytes = 256 * 1024;
 /** An answer of up to this size needs no share. */
 export const freeBytesMax = 16 * 1024;
-/** There is one place for this many bytes of the limit. */
-const placeBytes = 2 * 1024 * 1024;
+/** There is one permit for this many bytes of the limit. */
+const bytesPerPermit = 2 * 1024 * 1024;
 
 export interface MeteredReader {
   readonly log: Pick<LogService, "bounds">;
@@ -40,14 +40,14 @@ type Range = Pick<StreamRequest, "from" | "follow" | "match">;
 export class ReaderMemory {
   readonly #clock: Clock;
   readonly #isLimited: boolean;
-  readonly #places: SharePool;
+  readonly #permits: SharePool;
   readonly #bytes: SharePool;
 
   /** @param bytesMax Without it, only the number of readers limits their memory. */
   constructor(clock: Clock, bytesMax = Infinity) {
     this.#clock = clock;
     this.#isLimited = bytesMax < Infinity;
-    this.#places = new SharePool(clock, Math.ceil(bytesMax / placeBytes));
+    this.#permits = new SharePool(clock, Math.ceil(bytesMax / bytesPerPermit));
     this.#bytes = new SharePool(clock, bytesMax);
   }
 
@@ -68,31 +68,31 @@ export class ReaderMemory {
     sizeOf: (answer: T) => number,
   ): Promise<T> {
     if (!this.#isLimited) return read();
-    const place = await this.#places.take(1, signal);
+    const permit = await this.#permits.take(1, signal);
     try {
-      const answer = await read(this.#beforeCold(place));
+      const answer = await read(this.#beforeCold(permit));
       if (sizeOf(answer) <= freeBytesMax) return answer;
-      const share = await this.#take(sizeOf(answer), place, signal);
+      const share = await this.#take(sizeOf(answer), permit, signal);
       share.onLost = cut;
       if (signal.aborted) this.#bytes.give(share);
       else signal.addEventListener("abort", () => this.#bytes.give(share), { once: true });
       return answer;
     } finally {
-      this.#places.give(place);
+      this.#permits.give(permit);
     }
   }
 
-  /** Runs a read that keeps too little to need a share. @throws ProglogError `overloaded` */
+  /** Runs a read whose result is too small to need a share. @throws ProglogError `overloaded` */
   async briefly<T>(signal: AbortSignal, read: () => Promise<T>): Promise<T> {
-    const place = this.#isLimited ? await this.#places.take(1, signal) : undefined;
+    const permit = this.#isLimited ? await this.#permits.take(1, signal) : undefined;
     try {
       return await read();
     } finally {
-      this.#places.give(place);
+      this.#permits.give(permit);
     }
   }
 
-  /** Passes a stream on, and counts what it holds. @throws ProglogError `overloaded` */
+  /** Wraps a stream, and counts the bytes that it buffers. @throws ProglogError `overloaded` */
   stream(reader: MeteredReader, range: Range, open: Read<Deliveries>): Deliveries {
     return this.#isLimited ? this.#metered(reader, range, open) : open();
   }
@@ -103,58 +103,62 @@ export class ReaderMemory {
     open: Read<Deliveries>,
   ): Deliveries {
     const isIdle = startsAtEnd(range, log.bounds().endOffset);
-    let place = isIdle ? undefined : await this.#places.take(1, signal);
+    let permit = isIdle ? undefined : await this.#permits.take(1, signal);
     let share: Share | undefined;
     try {
-      for await (const delivery of open(place && this.#beforeCold(place))) {
+      for await (const delivery of open(permit && this.#beforeCold(permit))) {
         // With a filter, the records ahead say nothing about what the reader will get.
         const endOffset = range.match === undefined ? log.bounds().endOffset : 0;
         const bytes = delivery instanceof Round ? 0 : bytesOf(delivery, endOffset);
         if (share === undefined || !this.#covers(share, bytes)) {
           this.#bytes.give(share);
-          share = bytes > freeBytesMax ? await this.#take(bytes, place, signal) : undefined;
+          share = bytes > freeBytesMax ? await this.#take(bytes, permit, signal) : undefined;
         }
-        this.#places.give(place);
-        place = undefined;
-        this.#move(share, cut);
+        this.#permits.give(permit);
+        permit = undefined;
+        this.#recordProgress(share, cut);
         yield delivery;
         // From here on the reader waits for the log, which is no reason to cut it off.
-        this.#move(share, undefined);
+        this.#recordProgress(share, undefined);
         if (delivery instanceof Round || delivery.offset + delivery.count >= endOffset) {
           this.#bytes.give(share);
         }
       }
     } finally {
-      this.#places.give(place);
+      this.#permits.give(permit);
       this.#bytes.give(share);
     }
   }
 
-  #beforeCold(place: Share): ReadOptions["beforeCold"] {
+  #beforeCold(permit: Share): ReadOptions["beforeCold"] {
     return async (late) => {
-      // A gateway only guesses. Under load, all its readers would lose their places.
-      if (late === undefined && this.#places.holds(place)) this.#places.yieldToOthers(place);
+      // With `late`, a gateway only guesses that the read waits for the bucket. Acting on that
+      // would cost all its readers their permits under load.
+      if (late === undefined && this.#permits.holds(permit)) this.#permits.yieldToOthers(permit);
       return Promise.resolve();
     };
   }
 
-  /** A slow read may have lost its place. Nothing counts its records then, so it must not wait. */
-  async #take(bytes: number, place: Share | undefined, signal: AbortSignal): Promise<Share> {
-    if (place !== undefined) place.movedMs = Infinity;
+  /**
+   * Takes a share of the bytes. A slow read that has lost its permit must not wait here, because
+   * its records aren't counted meanwhile.
+   */
+  async #take(bytes: number, permit: Share | undefined, signal: AbortSignal): Promise<Share> {
+    if (permit !== undefined) permit.movedMs = Infinity;
     return this.#bytes.take(
       copies * bytes,
       signal,
-      place === undefined || this.#places.holds(place),
+      permit === undefined || this.#permits.holds(permit),
     );
   }
 
-  /** A share may be somewhat off, so that a reader doesn't line up again for each batch. */
+  /** True if a share is roughly the right size, so that a reader needn't queue for every batch. */
   #covers(share: Share, bytes: number): boolean {
     const ratio = (copies * bytes) / share.amount;
     return this.#bytes.holds(share) && ratio > 0.1 && ratio < 1.25;
   }
 
-  #move(share: Share | undefined, onLost: Share["onLost"]): void {
+  #recordProgress(share: Share | undefined, onLost: Share["onLost"]): void {
     if (share === undefined) return;
     share.movedMs = this.#clock.now();
     share.onLost = onLost;

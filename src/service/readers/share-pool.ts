@@ -1,6 +1,6 @@
 /**
- * An amount that readers share. Those who find too little wait in line for a short time, and
- * meanwhile the holders that don't move lose their shares.
+ * A weighted semaphore for readers, with preemption. A reader that can't get its share waits for a
+ * short time. Meanwhile, shares are revoked from holders that have stalled.
  *
  * Invariant: the shares stay within the amount, unless there is only one.
  */
@@ -10,9 +10,9 @@ import { Semaphore } from "../../common/semaphore.js";
 
 export interface Share {
   readonly amount: number;
-  /** When its holder last moved. Infinity while it must not be lost. */
+  /** When its holder last made progress. Infinity while the share must not be revoked. */
   movedMs: number;
-  /** Called if the share is lost. */
+  /** Called if the share is revoked. */
   onLost?: (() => void) | undefined;
 }
 
@@ -23,7 +23,7 @@ const checkMs = 250;
 export class SharePool {
   readonly #clock: Clock;
   readonly #shares = new Set<Share>();
-  /** The limits on streams and calls bound its line. */
+  /** The limits on streams and calls bound its number of waiters. */
   readonly #amount: Semaphore;
   #timer: Timer | undefined;
 
@@ -50,13 +50,13 @@ export class SharePool {
     return this.#shares.has(share);
   }
 
-  /** Does nothing if the share was lost or given back. */
+  /** Releases a share. Does nothing if it was already revoked or released. */
   give(share: Share | undefined): void {
     if (share === undefined || !this.#shares.delete(share)) return;
     this.#amount.give(share.amount);
   }
 
-  /** Lets a share be lost as soon as another reader needs it. */
+  /** Allows a share to be revoked as soon as another reader needs it. */
   yieldToOthers(share: Share): void {
     share.movedMs = -Infinity;
     this.#timer?.cancel();

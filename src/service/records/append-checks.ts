@@ -81,11 +81,12 @@ export function logRefusalOf(
 /** Like `logRefusalOf`, for the job that the append finishes or the cursor that it moves. */
 export function stepRefusalOf(
   parts: ReplicatedLogParts,
-  terms: Conditions,
+  conditions: Conditions,
 ): ProglogError | undefined {
-  const job = jobStepOf(parts, terms);
+  const job = jobStepOf(parts, conditions);
   if (job instanceof ProglogError) return job;
-  const isUnknown = terms.cursor !== undefined && cursorStepOf(parts, terms) === undefined;
+  const isUnknown =
+    conditions.cursor !== undefined && cursorStepOf(parts, conditions) === undefined;
   return isUnknown ? cursorError({ row: undefined, fault: "unknown" }) : undefined;
 }
 
@@ -121,8 +122,8 @@ export function cursorStepOf(
   if (cursor === undefined) return undefined;
   const { log, name, id, from, to, epoch = 0 } = cursor;
   const row = replica.state.cursors.find(replica.state.logTable.find(log) ?? -1, name);
-  const isMeant = row !== undefined && (id ?? row.cursor) === row.cursor;
-  return isMeant ? { cursor: row.cursor, from, to, epoch } : undefined;
+  const isMatch = row !== undefined && (id ?? row.cursor) === row.cursor;
+  return isMatch ? { cursor: row.cursor, from, to, epoch } : undefined;
 }
 
 /**

@@ -131,20 +131,20 @@ export class AtomicAppends {
     if (!replica.hasAppliedInTerm) await this.#confirm(call);
     await replica.formats.ensure(formatFor.atomicAppends);
     let parts = this.#find(call);
-    let known = this.#repeatOf(parts);
+    let known = this.#duplicateOf(parts);
     const isUnread = jobReadOf(this.#parts, call) !== undefined;
     if (known === undefined && (isUnread || this.#refusalOf(call, parts) !== undefined)) {
       await this.#settle(call);
       parts = this.#find(call);
-      known = this.#repeatOf(parts) ?? this.#refusalOf(call, parts);
+      known = this.#duplicateOf(parts) ?? this.#refusalOf(call, parts);
     }
     const answer = known ?? (await this.#propose(call, parts));
     if (answer instanceof ProglogError) throw answer;
     const duplicate = answer.isDuplicate === true;
-    if (duplicate) await checkAllRepeated(parts, answer);
-    const results = (answer.parts ?? []).map((place) => ({
-      offset: place?.offset ?? null,
-      count: place?.count ?? 0,
+    if (duplicate) await checkAllDuplicates(parts, answer);
+    const results = (answer.parts ?? []).map((position) => ({
+      offset: position?.offset ?? null,
+      count: position?.count ?? 0,
     }));
     return { results, timestampMs: answer.timestampMs, duplicate };
   }
@@ -168,14 +168,14 @@ export class AtomicAppends {
   }
 
   /** Returns the result for a retry, or undefined if the applied state shows no earlier try. */
-  #repeatOf(parts: readonly Found[]): Appended | ProglogError | undefined {
+  #duplicateOf(parts: readonly Found[]): Appended | ProglogError | undefined {
     const { replica } = this.#parts;
-    const repeat = atomicDuplicateOf(parts, ({ log, handle, producer }) =>
+    const earlier = atomicDuplicateOf(parts, ({ log, handle, producer }) =>
       log === noLog || handle.isOther
         ? undefined
         : producer && replica.state.repeatOf(producer, log),
     );
-    return repeat && dropAnswer({ parts }, repeat);
+    return earlier && dropAnswer({ parts }, earlier);
   }
 
   #refusalOf(call: Call, parts: readonly Found[]): ProglogError | undefined {
@@ -224,7 +224,7 @@ export class AtomicAppends {
         parts,
         producer: call.producer,
         job,
-        repeat: () => this.#repeatOf(parts),
+        repeat: () => this.#duplicateOf(parts),
         blame: (error: unknown, part: number) => inPart(error, { part }),
         deadline: startMs + timeoutMs,
         signal,
@@ -241,7 +241,7 @@ export class AtomicAppends {
  *
  * @throws ProglogError `sequence-reused` if they differ.
  */
-async function checkAllRepeated(parts: readonly Found[], first: Appended): Promise<void> {
+async function checkAllDuplicates(parts: readonly Found[], first: Appended): Promise<void> {
   for (const [part, found] of parts.entries()) {
     const original = first.parts?.[part];
     if (original === undefined) continue;

@@ -1,7 +1,7 @@
 /**
  * Refuses an append if its idempotency key or sequence was already used for other records.
  *
- * A repeated append gets the offset of the first one. To detect a different append with the same
+ * A duplicate append gets the offset of the first one. To detect a different append with the same
  * key or sequence, the new records are compared with those of the first append, which are still in
  * the log. Only the answer depends on this comparison. Whether the records are equal or not, the
  * state machine adds nothing. If the records of the first append were trimmed, removed or evicted,

@@ -142,7 +142,7 @@ export class GaplessAppends {
       if (!(error instanceof ProglogError) || error.code !== "sequence-too-old") throw error;
       refusal = error;
     }
-    // An append with these sequences may have been under way during the comparison.
+    // An append with these sequences may have been in flight during the comparison.
     const again = await this.compare(rest);
     if (again.held.length === 0) throw refusal ?? notCompared();
     return this.append({ held: [...held, ...again.held], rest: again.rest }, span);

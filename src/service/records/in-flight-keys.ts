@@ -79,7 +79,7 @@ export class InFlightKeys {
     };
   }
 
-  /** What to wait for if a try with this name is under way. */
+  /** What to wait for if an attempt with this name is in flight. */
   earlierTry(name: string): Blocker | undefined {
     const earlier = this.#tries.get(name);
     return earlier && untilSettled(earlier);

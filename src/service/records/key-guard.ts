@@ -20,7 +20,7 @@
  * asks the queue again.
  *
  * A refusal doesn't go through Raft. So before the leader refuses an append, it confirms that it
- * still leads, and checks that the append isn't a repeat. It also waits for any earlier attempt
+ * still leads, and checks that the append isn't a duplicate. It also waits for any earlier attempt
  * that is in flight. A trim, a rewrite or a change of settings just before that attempt's entry
  * could otherwise make the retry fail, although the earlier attempt succeeds.
  */
@@ -70,7 +70,7 @@ export interface GuardedAppend {
   readonly parts: readonly GuardedPart[];
   readonly producer?: ProducerSequence | undefined;
   readonly job?: JobStep | undefined;
-  /** Returns the earlier result, if the applied entries show that the append is a repeat. */
+  /** Returns the earlier result, if the applied entries show that the append is a duplicate. */
   readonly repeat: () => Appended | ProglogError | undefined;
   /** Marks an error with the part that caused it. */
   readonly blame?: (error: unknown, part: number) => unknown;
@@ -95,11 +95,11 @@ interface Check {
 type Settings = Replica["state"]["logTable"]["defaultRetention"];
 
 /** A waiting append is checked again after this time, because leadership may have been lost. */
-const lookMs = 200;
+const recheckMs = 200;
 const trackMs = 10_000;
 const keyBytesMax = 0xffff;
 /** Number of keys that an append looks up on disk at the same time. */
-const learntAtOnce = 8;
+const concurrentLookupsMax = 8;
 
 export class KeyGuard {
   readonly #replica: Replica;
@@ -107,15 +107,15 @@ export class KeyGuard {
   readonly #lane: Lane;
   readonly #queues: Queues | undefined;
   /** The keys of the in-flight appends that were proposed in `#term`. */
-  #underway: InFlightKeys;
+  #inFlight: InFlightKeys;
   /**
-   * The settings of each tracked log, by the log's number. A log is tracked if `#underway` has all
+   * The settings of each tracked log, by the log's number. A log is tracked if `#inFlight` has all
    * of its appends that may still be applied. If a log's current settings differ from those stored
    * here, the log may have had no index for a while. Some of its appends may then be missing from
-   * `#underway`.
+   * `#inFlight`.
    */
   #tracked = new Map<number, Settings>();
-  /** The calls of `#track` that are under way, by log. Appends to the same log share a call. */
+  /** The running calls of `#track`, by log. Appends to the same log share a call. */
   readonly #tracking = new Map<number, Promise<void>>();
   #term = 0;
 
@@ -124,15 +124,15 @@ export class KeyGuard {
     this.#replica = replica;
     this.#clock = clock;
     this.#lane = replica.budget.lane("conditions");
-    this.#underway = new InFlightKeys(this.#lane);
+    this.#inFlight = new InFlightKeys(this.#lane);
   }
 
   /**
    * Proposes an append to logs with an index by key. If the append has conditions, first waits
    * until it's certain whether they are met.
    *
-   * @param propose Called at most once, and not for a repeat. It must propose the append at once,
-   *   with the `done` that it is given.
+   * @param propose Called at most once, and not for a duplicate. It must propose the append at
+   *   once, with the `done` that it is given.
    * @throws ProglogError key-changed, unavailable, no-leader. In these cases, the append wasn't
    *   proposed.
    */
@@ -282,7 +282,7 @@ export class KeyGuard {
     }
     // Wait at least a microsecond, because a shorter timeout might not advance the clock.
     const leftMs = (): number => Math.max(0.001, deadline - this.#clock.now());
-    const limits = () => ({ timeoutMs: Math.min(leftMs(), lookMs), signal });
+    const limits = () => ({ timeoutMs: Math.min(leftMs(), recheckMs), signal });
     if (typeof blocker === "function") {
       await waitForCall(this.#clock, blocker, limits());
       return;
@@ -330,13 +330,13 @@ export class KeyGuard {
     const { term } = this.#replica;
     if (term !== this.#term) {
       this.#term = term;
-      this.#underway = new InFlightKeys(this.#lane);
+      this.#inFlight = new InFlightKeys(this.#lane);
       this.#tracked = new Map();
     }
-    return this.#underway;
+    return this.#inFlight;
   }
 
-  /** Keeps an append's keys in `#underway` until it's certain whether the append is applied. */
+  /** Keeps an append's keys in `#inFlight` until it's certain whether the append is applied. */
   #follow({ parts }: GuardedAppend, tryName: string | undefined, done: AppendDone): AppendDone {
     const indexed = parts.filter(({ log }) => keepsKeys(this.#replica, log));
     const ends = indexed.map(({ log, records }) => this.#table().add(log, records));
@@ -345,7 +345,7 @@ export class KeyGuard {
       for (const end of ends) end();
     };
     return (result, times) => {
-      // The wait also ends with the term. That is safe, because each term has a new `#underway`.
+      // The wait also ends with the term. That is safe, because each term has a new `#inFlight`.
       whenSettled(this.#replica, result, settle);
       done(result, times);
     };
@@ -385,8 +385,8 @@ function tryNameOf({ producer }: GuardedAppend, [first]: readonly Check[]): stri
 }
 
 async function learnAll(index: KeyIndex, rawKeys: readonly string[]): Promise<void> {
-  for (let at = 0; at < rawKeys.length; at += learntAtOnce) {
-    const some = rawKeys.slice(at, at + learntAtOnce);
+  for (let at = 0; at < rawKeys.length; at += concurrentLookupsMax) {
+    const some = rawKeys.slice(at, at + concurrentLookupsMax);
     await Promise.all(some.map(async (rawKey) => index.learnLast(rawKey)));
   }
 }

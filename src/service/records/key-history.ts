@@ -25,28 +25,26 @@ export async function historyPage(
     const detail = "before must be an integer from 0 to 2^53-1.";
     throw new ProglogError("invalid-request", detail, { fields: { field: "before" } });
   }
-  return fillPage(source, request, (moment, limit) =>
-    stepsOf(source, moment, { ...request, limit }),
-  );
+  return fillPage(source, request, (view, limit) => stepsOf(source, view, { ...request, limit }));
 }
 
 async function* stepsOf(
   source: PageSource,
-  moment: ReadView,
+  view: ReadView,
   { key, before = Infinity, limit }: KeyHistoryRequest & { readonly limit: number },
 ): AsyncGenerator<Step<number>, void, undefined> {
   const { index, wait } = source;
   const newest = async (last: number, to: number): Promise<number[]> => {
-    const offsets = await newestOffsets(index, { key, last }, { from: moment.from, to }, wait);
-    moment.check();
+    const offsets = await newestOffsets(index, { key, last }, { from: view.from, to }, wait);
+    view.check();
     return offsets.reverse();
   };
   const pending = source.erasuresFrom(before).filter(({ removed }) => removed === undefined);
   const tombstones = pending.map(({ offset }) => offset);
   if (await hasOneOf(tombstones, async (to) => (await newest(1, to))[0])) return;
-  // An extra offset reveals a next page. Skip it for a stuck index, whose stand-in may lack it.
+  // An extra offset reveals a next page. Skip it for a stuck index, whose fallback may lack it.
   let count = index.isStuck ? limit : limit + 1;
-  for (let to = Math.min(before, moment.to); ; count = Math.min(2 * count, pageLimit.maximum)) {
+  for (let to = Math.min(before, view.to); ; count = Math.min(2 * count, pageLimit.maximum)) {
     const offsets = await newest(count, to);
     const records = new RecordsAt(source, offsets);
     for (const offset of offsets) {

@@ -51,23 +51,19 @@ export async function keysPage(
   const lowest = reverse ? "\0" : `${rawAfter}\0`;
   if (lowest > low) low = lowest;
   if (reverse && after !== "" && rawAfter < high) high = rawAfter;
-  return fillPage(source, request, (moment, limit) =>
-    new Listing(source, moment, { low, high, reverse }).steps(limit),
+  return fillPage(source, request, (view, limit) =>
+    new Listing(source, view, { low, high, reverse }).steps(limit),
   );
 }
 
 class Listing {
   readonly #source: PageSource;
-  readonly #moment: ReadView;
+  readonly #view: ReadView;
   readonly #range: KeyRange & { readonly reverse: boolean };
 
-  constructor(
-    source: PageSource,
-    moment: ReadView,
-    range: KeyRange & { readonly reverse: boolean },
-  ) {
+  constructor(source: PageSource, view: ReadView, range: KeyRange & { readonly reverse: boolean }) {
     this.#source = source;
-    this.#moment = moment;
+    this.#view = view;
     this.#range = range;
   }
 
@@ -125,13 +121,13 @@ class Listing {
   #entryOf({ key, offset }: KeyRow): Entry {
     const { width } = this.#source.index;
     const isText = width.isHashed(key) ? mayBeText(key.slice(0, width.startBytes)) : isRawText(key);
-    const isWanted = isText && offset >= this.#moment.from;
+    const isWanted = isText && offset >= this.#view.from;
     return { key: width.isHashed(key) ? undefined : key, offset: isWanted ? offset : undefined };
   }
 
   /** Yields the rows of the range in the order of the index. */
   async *#rows(limit: number): AsyncGenerator<{ rows: KeyRow[]; isLast: boolean }, void> {
-    let walk = { ...this.#range, to: this.#moment.to };
+    let walk = { ...this.#range, to: this.#view.to };
     // Fetch one extra row, to find out whether there is a next page.
     for (let count = limit + 1; ; count = Math.min(2 * count, pageLimit.maximum)) {
       const rows = await this.#ask(async () => this.#source.index.firstKeys(walk, count));
@@ -144,7 +140,7 @@ class Listing {
 
   async #hashedIn(group: string): Promise<KeyRow[]> {
     const { index } = this.#source;
-    const rows = await this.#ask(async () => index.hashedKeys(group, longKeysMax, this.#moment));
+    const rows = await this.#ask(async () => index.hashedKeys(group, longKeysMax, this.#view));
     if (rows.length <= longKeysMax) return rows;
     const { wholeBytesMax, startBytes } = index.width;
     const remedy =
@@ -166,7 +162,7 @@ class Listing {
     const records = new RecordsAt(this.#source, offsets);
     for (const offset of offsets) {
       const { record } = (await records.next()) ?? {};
-      this.#moment.check();
+      this.#view.check();
       if (record?.key === undefined) continue;
       nearest.add({ key: rawKeyOf(record.key), offset: isListed(record) ? offset : undefined });
     }
@@ -178,11 +174,11 @@ class Listing {
   async #ask<T>(lookUp: () => Promise<T | undefined>): Promise<T> {
     const { index, wait } = this.#source;
     const { clock, signal } = wait;
-    const { from, to } = this.#moment;
+    const { from, to } = this.#view;
     const deadline = clock.now() + wait.timeoutMs;
     for (;;) {
       const found = await lookUp();
-      this.#moment.check();
+      this.#view.check();
       if (found !== undefined) return found;
       const limits = { timeoutMs: Math.max(0, deadline - clock.now()), signal };
       const end = await waitFor(clock, index.reach(to), limits);

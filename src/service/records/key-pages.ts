@@ -51,10 +51,10 @@ export interface Step<Next> {
 }
 
 /** Yields the steps from the start of a page on, and ends if nothing follows. */
-type Walk<Next> = (moment: ReadView, limit: number) => AsyncIterable<Step<Next>>;
+type Walk<Next> = (view: ReadView, limit: number) => AsyncIterable<Step<Next>>;
 
 /** The preferred maximum length of `next`. A longer one may exceed HTTP's header size limit. */
-const handyLengthMax = 1024;
+const shortLengthMax = 1024;
 
 class LogChanged extends Error {}
 
@@ -74,15 +74,15 @@ export async function fillPage<Next extends string | number>(
   let endMs: number | undefined;
   const isLate = (): boolean => clock.now() >= (endMs ??= clock.now() + pageEnd.ms);
   for (;;) {
-    const moment = momentOf(source);
+    const view = readViewOf(source);
     const page = new Page<Next>(limit);
     try {
-      for await (const step of walk(moment, limit)) {
-        moment.check();
+      for await (const step of walk(view, limit)) {
+        view.check();
         if (!page.add(step) || (page.canEnd && (step.endsPage === true || isLate())))
           return page.end();
       }
-      moment.check();
+      view.check();
       return { records: page.records, next: null };
     } catch (error) {
       signal?.throwIfAborted();
@@ -100,7 +100,7 @@ export async function fillPage<Next extends string | number>(
   }
 }
 
-function momentOf({ log, wait }: PageSource): ReadView {
+function readViewOf({ log, wait }: PageSource): ReadView {
   log.requireTables();
   const { startOffset: from, endOffset: to, generation } = log.records;
   const check = (): void => {
@@ -116,7 +116,7 @@ class Page<Next extends string | number> {
   readonly #limit: number;
   #bytes = 0;
   #next: Next | undefined;
-  #lastRecordPlace: Next | undefined;
+  #lastRecordPosition: Next | undefined;
 
   constructor(limit: number) {
     this.#limit = limit;
@@ -133,16 +133,16 @@ class Page<Next extends string | number> {
   /** @returns False if the step's record belongs to the next page. The first always fits. */
   add({ place, found }: Step<Next>): boolean {
     if (found === undefined) {
-      if (place !== undefined && (isHandy(place) || !isHandy(this.#next))) this.#next = place;
+      if (place !== undefined && (isShort(place) || !isShort(this.#next))) this.#next = place;
       return true;
     }
     this.#bytes += found.bytes;
     if (this.isFull || (this.records.length > 0 && this.#bytes > pageEnd.bytesMax)) {
-      this.#next = this.#lastRecordPlace;
+      this.#next = this.#lastRecordPosition;
       return false;
     }
     this.records.push(found.record);
-    [this.#next, this.#lastRecordPlace] = [place, place];
+    [this.#next, this.#lastRecordPosition] = [place, place];
     return true;
   }
 
@@ -152,6 +152,6 @@ class Page<Next extends string | number> {
   }
 }
 
-function isHandy(place: string | number | undefined): boolean {
-  return typeof place === "string" ? place.length <= handyLengthMax : place !== undefined;
+function isShort(place: string | number | undefined): boolean {
+  return typeof place === "string" ? place.length <= shortLengthMax : place !== undefined;
 }

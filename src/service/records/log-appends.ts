@@ -2,7 +2,7 @@
  * Handles the appends to one log. The leader validates each append and proposes it to Raft. A
  * follower relays it to the leader, or answers `not-leader` with the leader's address.
  *
- * A "repeat" is an append whose producer and sequence the log has already seen, such as a retry.
+ * A duplicate is an append whose producer and sequence the log has already seen, such as a retry.
  *
  * Invariant: before a leader refuses an append because of its own state, without proposing an
  * entry, it confirms that it's still the leader. A deposed leader's state may be stale.
@@ -80,15 +80,15 @@ export class LogAppends {
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#parts.clock.now();
     // A retry of an applied append gets the original result, even if it would be refused now.
-    let repeat = this.#repeatOf(request);
-    if (repeat === undefined && this.#needsFreshState(request)) {
+    let duplicate = this.#duplicateOf(request);
+    if (duplicate === undefined && this.#needsFreshState(request)) {
       await this.#refreshState(request, options);
-      repeat = this.#repeatOf(request);
-      const refusal = repeat === undefined ? this.#refusalOf(request) : undefined;
+      duplicate = this.#duplicateOf(request);
+      const refusal = duplicate === undefined ? this.#refusalOf(request) : undefined;
       if (refusal !== undefined) throw refusal;
     }
     const cursor = cursorStepOf(this.#parts, request);
-    const job = repeat === undefined ? jobStepOf(this.#parts, request) : undefined;
+    const job = duplicate === undefined ? jobStepOf(this.#parts, request) : undefined;
     if (job instanceof ProglogError) throw job;
     const copies = copiesOf(this.#replica, request, log);
     return new Promise((resolve, reject) => {
@@ -116,8 +116,8 @@ export class LogAppends {
           .then(async () => (isPlain ? result : whenCopied(this.#replica, copies, limits, result)))
           .then(resolve, reject);
       };
-      if (repeat !== undefined) {
-        done(repeat);
+      if (duplicate !== undefined) {
+        done(duplicate);
         return;
       }
       const propose = (whenDone: AppendDone): void => {
@@ -131,7 +131,7 @@ export class LogAppends {
       const parts = [{ log, records, ifUnchanged }];
       const guarded = { parts, producer, job, deadline: startMs + timeoutMs };
       this.#guard
-        .propose({ ...guarded, repeat: () => this.#repeatOf(request), signal }, done, propose)
+        .propose({ ...guarded, repeat: () => this.#duplicateOf(request), signal }, done, propose)
         .catch((error: unknown) => done(ProglogError.from(error)));
     });
   }
@@ -165,10 +165,10 @@ export class LogAppends {
    * If the applied entries show that the append's sequence isn't new, returns the answer for it:
    * the original result or an error. Otherwise returns undefined.
    */
-  #repeatOf({ producer }: AppendRequest): Appended | ProglogError | undefined {
+  #duplicateOf({ producer }: AppendRequest): Appended | ProglogError | undefined {
     if (producer === undefined || this.#log.isOther) return undefined;
-    const repeat = this.#replica.state.repeatOf(producer, this.#log.id);
-    return repeat === undefined ? undefined : duplicateAnswer(repeat);
+    const duplicate = this.#replica.state.repeatOf(producer, this.#log.id);
+    return duplicate === undefined ? undefined : duplicateAnswer(duplicate);
   }
 
   #needsFreshState(request: AppendRequest): boolean {

@@ -32,7 +32,7 @@ export class LogWaits {
     return pending === 0 || !isLeader || pending + bytes + overheadBytes <= this.#pendingBytesMax;
   }
 
-  /** Waits until `hasRoom` is true. Another caller may take the room first. */
+  /** Waits until `hasRoom` is true. Another caller may use up the capacity first. */
   async forRoom(bytes: number, limits: WaitLimits): Promise<WaitEnd> {
     return this.#wait([undefined], () => this.hasRoom(bytes), limits);
   }

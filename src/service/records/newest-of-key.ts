@@ -19,7 +19,7 @@ export interface IndexWait {
   readonly clock: Clock;
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
-  /** Builds the stand-in of an index that is stuck (replica/indexes/fallback-key-indexes.ts). */
+  /** Builds the fallback for an index that is stuck (replica/indexes/fallback-key-indexes.ts). */
   readonly later?: (range: Readonly<Record<"from" | "to", number>>) => Promise<KeyIndex>;
 }
 
@@ -36,11 +36,11 @@ export async function newestOffsets(
   { clock, timeoutMs, signal, later }: IndexWait,
 ): Promise<number[]> {
   const deadline = clock.now() + timeoutMs;
-  /** Waits for the index. If it's stuck, returns the stand-in's offsets if there are enough. */
+  /** Waits for the index. If it's stuck, returns the fallback's offsets if there are enough. */
   const reach = async (): Promise<number[] | undefined> => {
     const wasStuck = index.isStuck;
-    const standIn = wasStuck ? await later?.({ from: index.to, to: range.to }) : undefined;
-    const found = await standIn?.newest(key, last, range);
+    const fallback = wasStuck ? await later?.({ from: index.to, to: range.to }) : undefined;
+    const found = await fallback?.newest(key, last, range);
     if (found?.length === last) return found;
     await index.reach(range.to).catch((error: unknown) => {
       if (wasStuck || !index.isStuck) throw error;

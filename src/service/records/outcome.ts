@@ -58,7 +58,7 @@ export async function decidedOutcome(
   const result = await proposeVoid(replica, isCertain ? { producer, log } : { log }, timeoutMs);
   if (!(result instanceof ProglogError)) {
     if (!isCertain) return knownOutcome(replica, producer, log) ?? { type: "unknown" };
-    return result.count === 0 ? { type: "never" } : { type: "applied", ...placeOf(result) };
+    return result.count === 0 ? { type: "never" } : { type: "applied", ...positionOf(result) };
   }
   // The producer may have used a later sequence in the meantime, which decides the outcome.
   const decided = knownOutcome(replica, producer, log);
@@ -69,11 +69,11 @@ export async function decidedOutcome(
 /** Proposes a void append. Once it is applied, everything that came before it is applied, too. */
 export async function proposeVoid(
   replica: Replica,
-  taking: { readonly producer?: ProducerSequence; readonly log: number },
+  target: { readonly producer?: ProducerSequence; readonly log: number },
   timeoutMs: number,
 ): Promise<Appended | ProglogError> {
   return new Promise((resolve) => {
-    replica.propose({ records: noRecords, count: 0, ...taking }, timeoutMs, resolve);
+    replica.propose({ records: noRecords, count: 0, ...target }, timeoutMs, resolve);
   });
 }
 
@@ -83,8 +83,8 @@ function undecidedError(cause: unknown): ProglogError {
   return new ProglogError("cannot-confirm", detail, { cause });
 }
 
-function outcomeOf(settlement: SequenceOutcome): AppendOutcome | undefined {
-  switch (settlement) {
+function outcomeOf(outcome: SequenceOutcome): AppendOutcome | undefined {
+  switch (outcome) {
     case "open":
     case "uncertain":
       return undefined;
@@ -93,10 +93,10 @@ function outcomeOf(settlement: SequenceOutcome): AppendOutcome | undefined {
     case "forgotten":
       return { type: "unknown" };
     default:
-      return { type: "applied", ...placeOf(settlement) };
+      return { type: "applied", ...positionOf(outcome) };
   }
 }
 
-function placeOf({ offset, count, timestampMs }: Appended): Omit<Appended, "isDuplicate"> {
+function positionOf({ offset, count, timestampMs }: Appended): Omit<Appended, "isDuplicate"> {
   return { offset, count, timestampMs };
 }

@@ -1,6 +1,6 @@
 /**
- * Limits how many reads may wait for the bucket at once. Each holds a "place", which is a permit of
- * a semaphore. Local reads have a separate limit, so a slow bucket never delays them.
+ * Limits how many reads may wait for the bucket at once. Each holds a permit of a semaphore. Local
+ * reads have a separate limit, so a slow bucket never delays them.
  */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -8,8 +8,8 @@ import { Semaphore } from "../../common/semaphore.js";
 import type { SemaphoreLimits } from "../../common/semaphore.js";
 import type { ReadOptions } from "../api.js";
 
-/** How long a read waits for a place. Each read ahead of it may wait this long for the bucket. */
-const patienceMs = 5000;
+/** How long a read waits for a permit. Each read ahead of it may wait this long for the bucket. */
+const permitTimeoutMs = 5000;
 
 function tooManyWait(): ProglogError {
   return new ProglogError("unavailable", "Too many reads are waiting for the bucket. Retry.");
@@ -29,23 +29,27 @@ export class ColdReadPermits {
     return this.#limit.hasPlace;
   }
 
-  /** As `Semaphore.run`. @throws ProglogError `unavailable` if no place becomes free. */
+  /** As `Semaphore.run`. @throws ProglogError `unavailable` if no permit becomes free. */
   async run<Result>(signal: AbortSignal | undefined, work: () => Promise<Result>): Promise<Result> {
     const free = await this.take(signal);
     return work().finally(free);
   }
 
-  /** Takes a place. @returns The function that gives it back. @throws As `run`. */
+  /** Takes a permit. @returns The function that gives it back. @throws As `run`. */
   async take(signal: AbortSignal | undefined): Promise<() => void> {
-    return this.#limit.acquire(signal, { clock: this.#clock, ms: patienceMs, error: tooManyWait });
+    return this.#limit.acquire(signal, {
+      clock: this.#clock,
+      ms: permitTimeoutMs,
+      error: tooManyWait,
+    });
   }
 
   /**
    * Runs work under the limit for local reads. If the work calls `beforeCold` (see `ReadOptions`),
-   * it releases its local place, and takes a place for bucket reads instead.
+   * it releases its local permit, and takes a permit for bucket reads instead.
    *
    * @param isOneAnswer True if a late answer has all records. They are in memory then, so the work
-   *   finishes without waiting for a place again.
+   *   finishes without waiting for a permit again.
    */
   async runFrom<Result>(
     local: Semaphore,
@@ -76,7 +80,7 @@ export class ColdReadPermits {
   }
 
   /**
-   * Waits for a place, but returns undefined if `late` settles first. That read may have been slow
+   * Waits for a permit, but returns undefined if `late` settles first. That read may have been slow
    * for a reason other than the bucket.
    */
   async #takeBefore(

@@ -31,15 +31,15 @@ export interface SearchPage extends ListPage {
   readonly cutAt: number | undefined;
 }
 
-/** The offset at which a read from this place would start. */
+/** The offset at which a read with this `from` would start. */
 export async function offsetAt(
   log: LogService,
   from: RangeStart,
   { consistency = "linearizable", signal, beforeCold }: ReadOptions,
 ): Promise<number> {
   if (from.kind === "offset") return from.offset;
-  const terms = { limit: 1, bytesMax: 1, consistency, signal, beforeCold };
-  const { records, next } = await log.list({ from, ...terms });
+  const options = { limit: 1, bytesMax: 1, consistency, signal, beforeCold };
+  const { records, next } = await log.list({ from, ...options });
   return records[0]?.offset ?? next;
 }
 

@@ -1,12 +1,12 @@
 /**
  * Checks the rules of schedules, and works out their planned times.
  *
- * The library only matches cron's fields, against a local time that it takes for UTC. Daylight
- * saving is decided here, as in Vixie cron:
+ * The cron library only matches fields: it's given local times as if they were UTC. This file
+ * handles daylight saving time, as Vixie cron does:
  *
- * - A time that the change skips runs at the moment of the change.
- * - A time that it repeats runs at the first pass.
- * - A rule for every hour goes on by the real time, so it has neither a gap nor an extra run.
+ * - A time that the clock change skips runs at the moment of the change.
+ * - A time that occurs twice runs only the first time.
+ * - A rule that matches every hour follows real time, so it has neither a gap nor an extra run.
  */
 import { Cron } from "croner";
 
@@ -17,20 +17,18 @@ import { ProglogError } from "../../common/errors.js";
 const hourMs = 3_600_000;
 /** No zone changes its offset twice within this time, and no offset is larger. */
 const dayMs = 24 * hourMs;
-/** The planned time of a rule that has run out. */
+/** The planned time of a rule that never matches again. */
 const neverMs = Date.UTC(9999, 0, 1);
 /** Each cache is emptied when it has this many items. */
 const cachedMax = 2000;
 
 export class Rules {
   readonly #formats = new Map<string, Intl.DateTimeFormat>();
-  /**
-   * By zone and cron: the last answer of `next`, which holds for all times from `afterMs` to it.
-   */
+  /** The last result of `next`, by zone and cron. It's valid from `afterMs` until `nextMs`. */
   readonly #answers = new Map<string, { readonly afterMs: number; readonly nextMs: number }>();
 
   /**
-   * Returns the rule as it is stored, so that equal rules look the same.
+   * Validates a rule and normalizes it for storage, so that equal rules look the same.
    *
    * @throws ProglogError `invalid-request` that names the field.
    */
@@ -47,7 +45,7 @@ export class Rules {
     }
     const rule = { cron: cron.trim().split(/\s+/).join(" "), timeZone: timeZone ?? "UTC" };
     this.#checkZone(rule.timeZone);
-    // The library would take a date, or a seventh field, for a schedule that ends.
+    // The library also accepts a date or a seventh field, which would allow a schedule that ends.
     if (rule.cron.length > 1000 || !/^(@[a-z]+|[^\s:]+( [^\s:]+){4,5})$/i.test(rule.cron))
       throw invalid(
         'cron must have five fields, such as "0 6 * * *", or six with the seconds first.',
@@ -125,7 +123,7 @@ function nextOfCron(cron: string, afterMs: number, offsetAt: OffsetAt): number {
   const nextLocal = (ms: number): number => pattern.nextRun(new Date(ms))?.getTime() ?? neverMs;
   const isHourly = /^(@hourly|.* (\*|\*\/1|0-23)( \S+){3})$/i.test(cron);
   let nextMs = -Infinity;
-  // In the second pass of a repeated hour, the first passes are over.
+  // During the second occurrence of a repeated hour, skip the matches from its first occurrence.
   for (let local = afterMs + offsetAt(afterMs); nextMs <= afterMs;) {
     local = nextLocal(local);
     if (local >= neverMs) return neverMs;

@@ -2,8 +2,8 @@
  * Appends the records of schedules when they are due, for one term of a leader.
  *
  * A run is an ordinary append with a condition: the schedule is still at this planned time. So it
- * can be repeated after any error, by this leader or the next. The step goes to the first planned
- * time in the future, so one run replaces all that an outage has missed.
+ * can be retried after any error, by this leader or the next. The append advances the schedule to
+ * its first planned time in the future, so one run replaces all that were missed in an outage.
  */
 import { scheduledAtHeader } from "../../common/api/schedules.js";
 import type { Clock, Timer } from "../../common/clock.js";
@@ -26,15 +26,17 @@ export interface RunnerParts {
   readonly onRun?: ((lateMs: number) => void) | undefined;
 }
 
-/** Maximum number of runs that are under way, or wait to be repeated. */
+/** Maximum number of runs that are in flight, or waiting for a retry. */
 const openMax = 1000;
 /** The cost of a run, in the units of `WorkBudget`. */
 const runWork = 5;
 /** Replaced and deleted schedules are dropped in steps of this many, each with this cost. */
 const [dropMax, dropWork] = [256, 64];
 const retryMs = 1000;
-/** The time may be corrected, above all just after an election. So the runner looks this often. */
-const lookMs = { least: 1000, most: 60_000 };
+/**
+ * Bounds for the poll interval. The cluster's time may be corrected, especially after an election.
+ */
+const pollMs = { least: 1000, most: 60_000 };
 /** Leaders' times may differ by less than this, without moving any schedule back. */
 const toleranceMs = 5000;
 
@@ -45,16 +47,16 @@ export class Runner {
   readonly #signal: AbortSignal;
   readonly #startMs: number;
   /** The schedules that aren't running, by their next time. */
-  readonly #coming: Heap<ScheduleRow>;
-  /** The runs that are under way, or wait to be repeated. */
+  readonly #upcoming: Heap<ScheduleRow>;
+  /** The runs that are in flight, or waiting for a retry. */
   readonly #open = new Set<ScheduleRow>();
-  /** The cluster's time minus the monotonic time, at the last look. */
+  /** The cluster's time minus the monotonic time, at the last poll. */
   #offsetMs = Infinity;
-  #isLooking = false;
+  #isPolling = false;
   #timer: Timer | undefined;
   /** The planned time for which the timer is set. */
   #awaitedMs = Infinity;
-  /** Ends the pass of `#moveBack` that is under way. */
+  /** Aborts the running pass of `#moveBack`. */
   #moving: AbortController | undefined;
 
   /** @param signal Aborts when the term ends. */
@@ -63,23 +65,23 @@ export class Runner {
     this.#parts = parts;
     this.#signal = signal;
     this.#startMs = parts.clock.now();
-    this.#coming = new Heap(
+    this.#upcoming = new Heap(
       ({ nextMs }) => nextMs,
       (row) => this.#isCurrent(row),
     );
-    for (const row of schedules.rows()) this.#coming.push(row);
+    for (const row of schedules.rows()) this.#upcoming.push(row);
     schedules.onChange = (row) => this.#plan(row);
     signal.addEventListener("abort", () => {
       schedules.onChange = undefined;
       this.#timer?.cancel();
       this.#moving?.abort();
     });
-    this.#lookAfter(0);
+    this.#pollAfter(0);
   }
 
   /** The schedule that has been due for longest; undefined if none is due. */
   get oldestDue(): ScheduleRow | undefined {
-    const first = this.#coming.peek(dropMax);
+    const first = this.#upcoming.peek(dropMax);
     let oldest = first !== undefined && this.#isCurrent(first) ? first : undefined;
     for (const row of this.#open)
       if (row.nextMs < (oldest?.nextMs ?? Infinity) && this.#isCurrent(row)) oldest = row;
@@ -93,28 +95,28 @@ export class Runner {
   }
 
   #plan(row: ScheduleRow): void {
-    this.#coming.push(row);
-    if (row.nextMs < this.#awaitedMs) this.#lookAfter(0);
+    this.#upcoming.push(row);
+    if (row.nextMs < this.#awaitedMs) this.#pollAfter(0);
   }
 
-  #lookAfter(delayMs: number, awaitedMs = -Infinity): void {
-    if (this.#isLooking || this.#signal.aborted) return;
+  #pollAfter(delayMs: number, awaitedMs = -Infinity): void {
+    if (this.#isPolling || this.#signal.aborted) return;
     this.#timer?.cancel();
     this.#awaitedMs = awaitedMs;
-    this.#timer = this.#parts.clock.setTimer(delayMs, () => void this.#look());
+    this.#timer = this.#parts.clock.setTimer(delayMs, () => void this.#poll());
   }
 
   /** Starts the runs that are due, and sets the timer for the next one. */
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { replica, clock, rules } = this.#parts;
     const offsetMs = replica.nowMs() - clock.now();
     if (offsetMs < this.#offsetMs - toleranceMs) void this.#moveBack();
     this.#offsetMs = offsetMs;
-    this.#isLooking = true;
+    this.#isPolling = true;
     for (
-      let row = this.#coming.peek(dropMax);
+      let row = this.#upcoming.peek(dropMax);
       row !== undefined;
-      row = this.#coming.peek(dropMax)
+      row = this.#upcoming.peek(dropMax)
     ) {
       if (!this.#isCurrent(row)) {
         await replica.budget.lane("schedules").take(dropWork);
@@ -123,20 +125,20 @@ export class Runner {
       }
       const nowMs = replica.nowMs();
       if (row.nextMs > nowMs || this.#open.size >= openMax) break;
-      this.#coming.pop();
+      this.#upcoming.pop();
       this.#open.add(row);
       const turn = replica.budget.lane("schedules").take(runWork + rules.workOf(row.rule, nowMs));
       if (turn !== undefined) await turn;
       if (this.#signal.aborted) return;
       void this.#run(row);
     }
-    this.#isLooking = false;
-    const nextMs = this.#coming.peek()?.nextMs;
-    // Without a timer, the end of a run or a new schedule leads to the next look.
+    this.#isPolling = false;
+    const nextMs = this.#upcoming.peek()?.nextMs;
+    // Without a timer, the end of a run or a new schedule triggers the next poll.
     this.#awaitedMs = Infinity;
     if (nextMs === undefined || this.#open.size >= openMax) return;
-    const mostMs = Math.min(Math.max(lookMs.least, clock.now() - this.#startMs), lookMs.most);
-    this.#lookAfter(Math.max(1, Math.min(nextMs - replica.nowMs(), mostMs)), nextMs);
+    const mostMs = Math.min(Math.max(pollMs.least, clock.now() - this.#startMs), pollMs.most);
+    this.#pollAfter(Math.max(1, Math.min(nextMs - replica.nowMs(), mostMs)), nextMs);
   }
 
   async #run(row: ScheduleRow): Promise<void> {
@@ -144,7 +146,7 @@ export class Runner {
     const end = (): void => {
       this.#open.delete(row);
       if (this.#isCurrent(row)) this.#plan(row);
-      else if (this.#awaitedMs === Infinity) this.#lookAfter(0);
+      else if (this.#awaitedMs === Infinity) this.#pollAfter(0);
     };
     try {
       const { schedule, rule, nextMs: fromMs, last } = row;
@@ -177,8 +179,8 @@ export class Runner {
   }
 
   /**
-   * A time that was ahead has left schedules waiting for a date that is too late. This moves them
-   * back, but never to a time that has run.
+   * If the cluster's time was ahead, schedules may be planned too far in the future. This moves
+   * them back, but never to a time that has already run.
    */
   async #moveBack(): Promise<void> {
     const { replica, rules } = this.#parts;
@@ -195,7 +197,7 @@ export class Runner {
         if (toMs < fromMs)
           await replica.change("schedules", { type: "move", schedule, fromMs, toMs });
       };
-      // After an error, the next look starts another pass.
+      // After an error, the next poll starts another pass.
       moves.push(move().catch(() => (this.#offsetMs = Infinity)));
       if (moves.length < openMax) continue;
       await Promise.all(moves);

@@ -59,7 +59,7 @@ export class Schedules {
     this.#unsubscribe();
   }
 
-  /** undefined unless this node leads, and a run is due. */
+  /** The most overdue schedule; undefined unless this node leads, and a run is due. */
   get latest(): LateSchedule | undefined {
     const { replica } = this.#parts;
     const row = this.#runner?.oldestDue;
@@ -83,7 +83,7 @@ export class Schedules {
     const rule = this.#rules.check(request, replica.nowMs());
     const { id: log } = await this.#parts.logs.findAsLeader(request);
     const known = replica.state.schedules.find(log, name);
-    // Every process may declare its schedules at its start, so that takes no entry.
+    // Every process may declare its schedules at startup, so an unchanged one writes no entry.
     if (known?.log === log && known.name === name && isSame(known, { log, name, rule, record }))
       return { schedule: describe(request.log, known), isNew: false };
     await this.#beforeChange();
@@ -92,11 +92,15 @@ export class Schedules {
     const weight = 1 + Math.floor(record.length / 256);
     const { before, row } = await replica.change("schedules", { type: "put", ...change }, weight);
     if (row === undefined)
-      throw replica.logs.has(log) ? noRoom() : unknownLog("The log was deleted.");
+      throw replica.logs.has(log) ? limitReached() : unknownLog("The log was deleted.");
     return { schedule: describe(request.log, row), isNew: before === undefined };
   }
 
-  /** The record as a row has it. @throws ProglogError `record-too-large`, `invalid-request` */
+  /**
+   * Encodes the record for the schedule's row.
+   *
+   * @throws ProglogError `record-too-large`, `invalid-request`
+   */
   #recordOf({
     name,
     value,
@@ -133,12 +137,16 @@ export class Schedules {
     throw unknownSchedule();
   }
 
-  /** An ordinary append, so the schedule's row stays as it is. @throws ProglogError */
+  /**
+   * Runs a schedule now, as an ordinary append that leaves its row unchanged.
+   *
+   * @throws ProglogError
+   */
   async run(request: api.RunScheduleRequest): Promise<{ readonly offset: number }> {
     const { replica, logs } = this.#parts;
     const { name, idempotencyKey: key } = request;
     checkName(name, "schedule");
-    // The key must never be taken for that of an append, or of another schedule's run.
+    // The key must never collide with that of an append, or of another schedule's run.
     const once = key !== undefined && {
       producer: keyedProducer(
         `run ${hash("sha256", `${name} ${keyedProducer(key).id}`, "base64")}`,
@@ -152,7 +160,7 @@ export class Schedules {
       const { offset } = await logs.records(log).produce({ records, forwarded: true, ...once });
       return { offset };
     } catch (error) {
-      // A repeat has a later time in its header than the first try.
+      // A retry has a later time in its header, so it's refused as a different append.
       const {
         code,
         fields: { offset },
@@ -225,7 +233,7 @@ function unknownSchedule(): ProglogError {
   return new ProglogError("unknown-schedule", "The log has no schedule with this name.");
 }
 
-function noRoom(): ProglogError {
+function limitReached(): ProglogError {
   const limits = `${scheduleCountMax} schedules or ${scheduleBytesMax / 2 ** 20} MiB of schedules`;
   const detail = `The cluster has reached its limit of ${limits}. Delete some first.`;
   return new ProglogError("overloaded", detail, { retryable: false });
