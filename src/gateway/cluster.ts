@@ -147,8 +147,8 @@ export class GatewayCluster implements ClusterService {
     const { members, name } = this.#parts;
     const { count, replacement } = members;
     const node = { id: "", name };
-    const silence = `None of ${counted(count, "member")} answers this gateway.`;
-    const detail = replacement ?? silence;
+    const noAnswer = `None of ${counted(count, "member")} answers this gateway.`;
+    const detail = replacement ?? noAnswer;
     const action =
       "Check that the nodes are running, that the gateway can reach them, and that --join has " +
       "their addresses.";

@@ -8,8 +8,8 @@ import { waitFor } from "../service/waiting.js";
 
 const coldAfterMs = 50;
 /**
- * No limit counts a read's memory while it waits for a permit for cold reads. So the time grows by
- * `coldAfterMs` for this many bytes that the read already has.
+ * The threshold grows by `coldAfterMs` for each `stepBytes` that a read has received, because no
+ * limit covers a read's memory while it waits for a cold-read permit.
  */
 const stepBytes = 128 * 1024;
 

@@ -1,14 +1,15 @@
 /**
- * Finds another way to a member whose advertised address the gateway can't reach. A node in two
- * networks advertises its address in only one of them, and the gateway may be in the other one.
+ * Finds a fallback address for a member whose advertised address the gateway can't reach. A node in
+ * two networks advertises its address in only one of them, and the gateway may be in the other one.
  *
- * A member is sought only if its advertised address has failed and has never answered. The gateway
- * then asks the addresses behind `--join`, and uses the one at which this member answers. A wrong
- * detour costs only time, because a node that isn't the leader says so.
+ * The gateway looks for one only if the advertised address has failed and has never answered. The
+ * gateway then asks the addresses behind `--join`, and uses the one at which this member answers. A
+ * wrong fallback address costs only time, because a node that isn't the leader says so.
  *
  * An advertised address may lead to the gateway's own gRPC port, for example if its container has
- * got a member's former IP address. The member then answers there only because of its detour. So a
- * gateway with that port keeps a detour that works, or it would pass connections to itself.
+ * got a member's former IP address. The member then answers there only because of its fallback
+ * address. So a gateway with that port keeps a fallback address that works, or it would pass
+ * connections to itself.
  */
 import type { ClientChannels } from "../client/grpc/node-calls.js";
 import type { Clock } from "../common/clock.js";
@@ -40,49 +41,49 @@ export interface FallbackAddressesParts {
 export class FallbackAddresses {
   readonly #parts: FallbackAddressesParts;
   /** By member id. */
-  #ways = new Map<string, AddressState>();
-  #behindJoin: readonly string[] = [];
+  #entries = new Map<string, AddressState>();
+  #joinAddresses: readonly string[] = [];
   #nextSearchMs = -Infinity;
 
   constructor(parts: FallbackAddressesParts) {
     this.#parts = parts;
   }
 
-  /** The addresses that a search asks. Their connections must stay open. */
+  /** The addresses that a search probes. Their connections must stay open. */
   get addresses(): readonly string[] {
-    const sought = this.#sought().map(({ rpcAddr }) => rpcAddr);
-    return sought.length === 0 ? [] : [...sought, ...this.#behindJoin];
+    const unreachable = this.#unreachable().map(({ rpcAddr }) => rpcAddr);
+    return unreachable.length === 0 ? [] : [...unreachable, ...this.#joinAddresses];
   }
 
   /** Notes the members of the newest status, with their advertised addresses. */
   list(members: readonly MemberAddress[]): void {
-    const wayTo = ({ id, rpcAddr }: MemberAddress): AddressState =>
-      this.#wayTo({ id, rpcAddr }) ?? { id, rpcAddr, state: "untried" };
-    this.#ways = new Map(members.map((member) => [member.id, wayTo(member)]));
+    const entryOf = ({ id, rpcAddr }: MemberAddress): AddressState =>
+      this.#entryOf({ id, rpcAddr }) ?? { id, rpcAddr, state: "untried" };
+    this.#entries = new Map(members.map((member) => [member.id, entryOf(member)]));
   }
 
-  answered(place: MemberAddress): void {
-    const way = this.#wayTo(place);
-    if (way?.detour !== undefined && this.#parts.hasRpcProxy === true) return;
-    if (way !== undefined) Object.assign(way, { state: "reached", detour: undefined });
+  answered(member: MemberAddress): void {
+    const entry = this.#entryOf(member);
+    if (entry?.detour !== undefined && this.#parts.hasRpcProxy === true) return;
+    if (entry !== undefined) Object.assign(entry, { state: "reached", detour: undefined });
   }
 
   missed(address: string): void {
-    for (const way of this.#ways.values()) {
-      if (way.rpcAddr === address && way.state === "untried") way.state = "failed";
+    for (const entry of this.#entries.values()) {
+      if (entry.rpcAddr === address && entry.state === "untried") entry.state = "failed";
     }
   }
 
-  /** True if the gateway has never reached this member at its address, and knows no other way. */
-  isOutOfReach(place: MemberAddress): boolean {
-    const way = this.#wayTo(place);
-    return way?.state === "failed" && way.detour === undefined;
+  /** True if the gateway has never reached this member at its address, and has no fallback. */
+  isOutOfReach(member: MemberAddress): boolean {
+    const entry = this.#entryOf(member);
+    return entry?.state === "failed" && entry.detour === undefined;
   }
 
   /** The member, with the address that the gateway should call. */
   to<Member extends MemberAddress>(member: Member): Member {
-    const detour = this.#wayTo(member)?.detour;
-    return detour === undefined ? member : { ...member, rpcAddr: detour };
+    const fallback = this.#entryOf(member)?.detour;
+    return fallback === undefined ? member : { ...member, rpcAddr: fallback };
   }
 
   /** The status, with the addresses that the gateway should call. */
@@ -91,34 +92,37 @@ export class FallbackAddresses {
     return { ...status, members, leader: status.leader && this.to(status.leader) };
   }
 
-  /** Looks for the members that are sought, unless it has just done that. */
+  /** Probes for the members whose advertised address has failed, unless it has just done so. */
   async search(): Promise<void> {
     const { channels, join, clock } = this.#parts;
-    const sought = this.#sought();
-    if (sought.length === 0 || clock.now() < this.#nextSearchMs) return;
+    const unreachable = this.#unreachable();
+    if (unreachable.length === 0 || clock.now() < this.#nextSearchMs) return;
     this.#nextSearchMs = Infinity;
-    const behind = join.map(async (seed) => {
+    const resolving = join.map(async (seed) => {
       const several = (await channels.resolve?.(seed)) ?? [];
       return several.length > 0 ? several : [seed];
     });
-    this.#behindJoin = (await Promise.all(behind)).flat();
-    const asked = new Set([...sought.map(({ rpcAddr }) => rpcAddr), ...this.#behindJoin]);
+    this.#joinAddresses = (await Promise.all(resolving)).flat();
+    const asked = new Set([...unreachable.map(({ rpcAddr }) => rpcAddr), ...this.#joinAddresses]);
     const answers = await Promise.all([...asked].map(async (rpcAddr) => this.#whoIsAt(rpcAddr)));
-    const found = answers.filter((place) => place !== undefined);
-    for (const place of found) this.answered(place);
-    for (const way of this.#sought()) this.#choose(way, found);
+    const found = answers.filter((member) => member !== undefined);
+    for (const member of found) this.answered(member);
+    for (const entry of this.#unreachable()) this.#choose(entry, found);
     this.#nextSearchMs = clock.now() + searchEveryMs;
   }
 
-  #choose(way: AddressState, found: readonly MemberAddress[]): void {
-    const addresses = found.filter(({ id }) => id === way.id).map(({ rpcAddr }) => rpcAddr);
-    const detour = addresses.find((address) => address !== way.rpcAddr) ?? addresses[0];
-    // A late answer doesn't end a detour. An answer from another node does.
-    if (detour === undefined && !found.some(({ rpcAddr }) => rpcAddr === way.detour)) return;
-    if (detour !== undefined && detour !== way.detour) {
-      this.#parts.logger.info({ id: way.id, rpcAddr: way.rpcAddr, detour }, "member-detour");
+  #choose(entry: AddressState, found: readonly MemberAddress[]): void {
+    const addresses = found.filter(({ id }) => id === entry.id).map(({ rpcAddr }) => rpcAddr);
+    const fallback = addresses.find((address) => address !== entry.rpcAddr) ?? addresses[0];
+    // Keep a fallback address that doesn't answer in time. Drop it if another node answers there.
+    if (fallback === undefined && !found.some(({ rpcAddr }) => rpcAddr === entry.detour)) return;
+    if (fallback !== undefined && fallback !== entry.detour) {
+      this.#parts.logger.info(
+        { id: entry.id, rpcAddr: entry.rpcAddr, detour: fallback },
+        "member-detour",
+      );
     }
-    way.detour = detour;
+    entry.detour = fallback;
   }
 
   async #whoIsAt(rpcAddr: string): Promise<MemberAddress | undefined> {
@@ -131,12 +135,12 @@ export class FallbackAddresses {
     }
   }
 
-  #sought(): AddressState[] {
-    return [...this.#ways.values()].filter(({ state }) => state === "failed");
+  #unreachable(): AddressState[] {
+    return [...this.#entries.values()].filter(({ state }) => state === "failed");
   }
 
-  #wayTo({ id, rpcAddr }: MemberAddress): AddressState | undefined {
-    const way = this.#ways.get(id);
-    return way?.rpcAddr === rpcAddr ? way : undefined;
+  #entryOf({ id, rpcAddr }: MemberAddress): AddressState | undefined {
+    const entry = this.#entries.get(id);
+    return entry?.rpcAddr === rpcAddr ? entry : undefined;
   }
 }

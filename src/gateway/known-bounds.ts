@@ -33,12 +33,12 @@ export class KnownBounds {
   noteEnd(endOffset: number): void {
     if (endOffset <= this.#endOffset) return;
     this.#endOffset = endOffset;
-    this.#tell();
+    this.#notify();
   }
 
   noteGone(): void {
     this.#isGone = true;
-    this.#tell();
+    this.#notify();
   }
 
   /**
@@ -51,7 +51,7 @@ export class KnownBounds {
     return () => this.#listeners.delete(listener);
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }

@@ -53,7 +53,7 @@ export interface GatewayLogParts {
   readonly channels: ClientChannels;
   readonly clock: Clock;
   readonly random: Random;
-  /** Shared by the pages of all logs. */
+  /** The lane of the work budget that all logs share for building pages. */
   readonly lane: Lane;
   /** The node name that the gateway puts in its answers. */
   readonly nodeName: string;
@@ -234,8 +234,8 @@ export class GatewayLog implements LogService {
         return await reading;
       } catch (error) {
         signal?.throwIfAborted();
-        const isLasting = !(error instanceof ProglogError) || this.#reads.isFinal(error);
-        if (isLasting || clock.now() >= deadlineMs) throw error;
+        const isPermanent = !(error instanceof ProglogError) || this.#reads.isFinal(error);
+        if (isPermanent || clock.now() >= deadlineMs) throw error;
       }
       await sleep(clock, followPauseMs, signal);
     }
@@ -285,12 +285,12 @@ export class GatewayLog implements LogService {
    * Otherwise the callers would use up the members' streams, which other clients need too.
    */
   async #followEnd({ signal }: AbortController): Promise<void> {
-    const terms = { follow: true, consistency: "local", signal } as const;
+    const options = { follow: true, consistency: "local", signal } as const;
     while (!signal.aborted) {
       try {
         const offset = await this.#reads.end("local", this.#limits(signal));
         this.#bounds.noteEnd(offset);
-        const batches = this.stream({ ...terms, from: { kind: "offset", offset } });
+        const batches = this.stream({ ...options, from: { kind: "offset", offset } });
         // `stream` notes the end of each batch.
         while ((await batches.next()).done !== true);
       } catch {
@@ -313,7 +313,7 @@ export class GatewayLog implements LogService {
       }
       const { next } = reader.range;
       if (next > this.#bounds.endOffset) await this.#learnEnd(next, request);
-      else if (page.isFull && next === this.#bounds.endOffset) await this.#lookBeyond(request);
+      else if (page.isFull && next === this.#bounds.endOffset) await this.#checkForMore(request);
     } catch (error) {
       const isTrimmed = error instanceof ProglogError && error.code === "offset-trimmed";
       // The request for the next page reports that records were trimmed.
@@ -328,7 +328,7 @@ export class GatewayLog implements LogService {
    * Learns whether the log continues after a full page. Otherwise, that page would look like the
    * last one. As at a node, only a read by key needs the leader for that.
    */
-  async #lookBeyond({ match, consistency = "linearizable", signal }: ListRequest): Promise<void> {
+  async #checkForMore({ match, consistency = "linearizable", signal }: ListRequest): Promise<void> {
     const needed = match !== undefined && "key" in match ? consistency : "local";
     this.#bounds.noteEnd(await this.#reads.end(needed, this.#limits(signal)));
   }
@@ -344,7 +344,7 @@ export class GatewayLog implements LogService {
   }
 
   async *stream(request: StreamRequest): AsyncGenerator<RecordBatch, void, undefined> {
-    // At the end of the log, every batch is late.
+    // A stream that follows the log waits for new records, so a delay doesn't mean a cold read.
     const watched = request.follow ? {} : request;
     try {
       await this.#checkKeys(request);
@@ -380,9 +380,15 @@ export class GatewayLog implements LogService {
     const limit = new ConsumerTimeout(clock, follow ? undefined : requestTimeoutMs);
     const stopping = new AbortController();
     const signals = [limit.signal, stopping.signal, ...(signal === undefined ? [] : [signal])];
-    const terms = { follow, match, consistency, limit, ...this.#limits(AbortSignal.any(signals)) };
+    const options = {
+      follow,
+      match,
+      consistency,
+      limit,
+      ...this.#limits(AbortSignal.any(signals)),
+    };
     const [traceparent] = span?.traceparents ?? [];
-    const asked = { from: startOf(from), ...terms, purgeCount, traceparent };
+    const asked = { from: startOf(from), ...options, purgeCount, traceparent };
     return { range: new RangeReader(this.#reads, asked), stop: () => stopping.abort(readEnded) };
   }
 

@@ -53,10 +53,10 @@ export class GatewayLogs implements LogsService {
   }
 
   records(id: number, name?: string): LogService {
-    return id === 0 ? this.default : this.#know(id, name).records;
+    return id === 0 ? this.default : this.#getOrOpen(id, name).records;
   }
 
-  #know(id: number, name: string | undefined): KnownLog {
+  #getOrOpen(id: number, name: string | undefined): KnownLog {
     const before = this.#known.get(id);
     const isSame = before !== undefined && (name ?? before.name) === before.name;
     const known = isSame ? before : this.#open(id, name);
@@ -90,10 +90,10 @@ export class GatewayLogs implements LogsService {
 
   /** Callers that ask for the same name at the same time share the answer. */
   async find(name: string): Promise<LogDescription> {
-    const underway = this.#finding.get(name);
-    if (underway === undefined) return this.#find(name);
+    const inFlight = this.#finding.get(name);
+    if (inFlight === undefined) return this.#find(name);
     try {
-      return await underway;
+      return await inFlight;
     } catch (error) {
       if (!(error instanceof ProglogError) || error.code !== "unknown-log") throw error;
       // That look-up may have been answered before this caller created the log.
@@ -106,7 +106,7 @@ export class GatewayLogs implements LogsService {
     this.#finding.set(name, finding);
     const log = await finding;
     if (log.id !== 0) {
-      const { bounds } = this.#know(log.id, name);
+      const { bounds } = this.#getOrOpen(log.id, name);
       bounds.noteStart(log.startOffset);
       bounds.noteEnd(log.endOffset);
     }

@@ -48,7 +48,7 @@ export interface GatewayMembersParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Pick<Logger, "info" | "warn">;
-  /** Hears of each leader that another one has replaced. */
+  /** Called with the former leader when another member has replaced it. */
   readonly onLeaderLost?: (former: LeaderHint) => void;
   /** Called when another cluster has won a vote. */
   readonly onReplaced?: (standing: KnownCluster) => void;
@@ -139,7 +139,7 @@ export class GatewayMembers {
       },
       onMembers: (addresses) => {
         channels.keepOnly(new Set([...addresses, ...this.detours.addresses]));
-        if (!this.#isClosed) this.#compare();
+        if (!this.#isClosed) this.#updateMembers();
       },
     });
   }
@@ -179,7 +179,7 @@ export class GatewayMembers {
   }
 
   /**
-   * A message for people, if a vote was a tie, or if only another cluster answers.
+   * An error message if the vote between clusters was a tie, or if only another cluster answers.
    */
   get replacement(): string | undefined {
     const { tie } = this.servers.choice;
@@ -264,7 +264,7 @@ export class GatewayMembers {
     if (named !== undefined && named.rpcAddr !== "" && named.id !== former?.id) {
       return this.detours.to(named);
     }
-    // Ask twice: a round that is under way may have started before the former leader failed.
+    // Ask twice: a round that is in flight may have started before the former leader failed.
     for (let round = 0; round < 2; round += 1) {
       await this.refresh(former?.rpcAddr);
       const { leader } = this;
@@ -289,7 +289,10 @@ export class GatewayMembers {
     await Promise.race(rounds).finally(() => waiting.end());
   }
 
-  /** A round waits for a silent member, such as a killed container, while the others elect. */
+  /**
+   * Polls the members that answer until there is a new leader. A full round would wait for an
+   * unresponsive member, such as a killed container, even after the others have elected one.
+   */
   async #askUntilNewLeader(former: string | undefined, signal: AbortSignal): Promise<void> {
     const { clock } = this.#parts;
     const [before, pauseMs] = [this.leader?.rpcAddr, this.#options.urgentAskMs / 2];
@@ -324,11 +327,11 @@ export class GatewayMembers {
   }
 
   noMember(): ProglogError {
-    const silence =
+    const noAnswer =
       this.count === 0
         ? "No member of the cluster has answered yet. Check --join and --access-file."
         : "No member of the cluster answers. Retry.";
-    return new ProglogError("unavailable", this.replacement ?? silence, { retryAfterMs: 1000 });
+    return new ProglogError("unavailable", this.replacement ?? noAnswer, { retryAfterMs: 1000 });
   }
 
   /**
@@ -366,23 +369,23 @@ export class GatewayMembers {
   }
 
   async #ask(address: string): Promise<ClusterStatus> {
-    const underway = this.#asking.get(address);
-    if (underway !== undefined) return underway;
-    const asked = this.#question(address).finally(() => this.#asking.delete(address));
+    const inFlight = this.#asking.get(address);
+    if (inFlight !== undefined) return inFlight;
+    const asked = this.#fetchStatus(address).finally(() => this.#asking.delete(address));
     this.#asking.set(address, asked);
     return asked;
   }
 
-  async #question(address: string): Promise<ClusterStatus> {
+  async #fetchStatus(address: string): Promise<ClusterStatus> {
     try {
-      // On a thin link, the answer may wait behind records.
+      // On a slow link, the answer may wait behind records.
       const deadlineMs = this.#parts.clock.now() + 10 * statusMsMax;
       const limits = { timeoutMs: statusMsMax, deadlineMs };
       const status = await this.#parts.channels
         .to(address)
         .call("status", { isLocal: true }, limits);
       await this.#checkCluster(address, status);
-      this.#hear(address, status);
+      this.#onStatus(address, status);
       return status;
     } catch (error) {
       this.miss(address, ProglogError.from(error));
@@ -401,7 +404,7 @@ export class GatewayMembers {
     throw new ProglogError("wrong-cluster", "The node belongs to another cluster.", { fields });
   }
 
-  #hear(address: string, status: ClusterStatus): void {
+  #onStatus(address: string, status: ClusterStatus): void {
     if (this.#isClosed) return;
     const { logger } = this.#parts;
     const { clusterId, node, term, commitIndex, appliedIndex } = status;
@@ -413,10 +416,10 @@ export class GatewayMembers {
     const { leader } = reachable;
     this.servers.take(reachable);
     this.#refused.delete(address);
-    const isNews = this.#answers.get(address)?.node.id !== node.id;
+    const isNewlyAnswering = this.#answers.get(address)?.node.id !== node.id;
     this.#answers.set(address, status);
     const member = this.#members.find(({ id }) => id === node.id);
-    if (isNews && member?.rpcAddr === address) {
+    if (isNewlyAnswering && member?.rpcAddr === address) {
       logger.info({ id: node.id, name: node.name, rpcAddr: address }, "member-answers");
     }
     this.#term = Math.max(this.#term, term);
@@ -459,8 +462,8 @@ export class GatewayMembers {
     } else logger.warn({ address, clusterId: other, ours: this.clusterId }, "cluster-refused");
   }
 
-  /** Logs how the list of members has changed. */
-  #compare(): void {
+  /** Updates the list of members, logs the changes, and forgets addresses that are gone. */
+  #updateMembers(): void {
     const { logger } = this.#parts;
     const before = this.#members;
     this.#members = this.servers.members;
@@ -479,7 +482,10 @@ export class GatewayMembers {
     }
   }
 
-  /** Where a member answers. If its own address leads to another cluster, one of `join` may do. */
+  /**
+   * The address at which a member answers. If its advertised address leads to another cluster, the
+   * `join` addresses are considered instead.
+   */
   #addressOf({ id, rpcAddr }: ServerInfo): string | undefined {
     const addresses = this.servers.choice.isOutvoted(rpcAddr) ? this.#parts.join : [rpcAddr];
     return addresses.find((address) => this.#answers.get(address)?.node.id === id);

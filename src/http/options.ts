@@ -56,7 +56,7 @@ export interface HttpOptions {
   readonly waitMsMax: number;
   /** The time between the heartbeats that keep a quiet stream open. */
   readonly heartbeatMs: number;
-  /** How long `close()` waits for the answers that are under way. */
+  /** How long `close()` waits for the answers that are in flight. */
   readonly closeTimeoutMs: number;
   /** Origins whose pages may use the HTTP server; `*` lets all pages read. */
   readonly allowedOrigins: readonly string[];

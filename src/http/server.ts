@@ -240,7 +240,7 @@ export class HttpServer {
 
   /**
    * Stops accepting connections, ends streams, cuts idle connections and waits for the answers that
-   * are under way. Takes at most `closeTimeoutMs`, or `withinMs` if that is less. This method may
+   * are in flight. Takes at most `closeTimeoutMs`, or `withinMs` if that is less. This method may
    * be called again.
    */
   close(withinMs = Infinity): Promise<void> {

@@ -45,7 +45,7 @@ export class Autopilot {
   /** The term at the last check. */
   #term = 0;
   /** Time of the last check. */
-  #lookedMs: number | undefined;
+  #lastCheckMs: number | undefined;
   /** For each member, the monotonic time since which this node has been leader and known it. */
   #memberSince = new Map<NodeId, number>();
 
@@ -79,11 +79,11 @@ export class Autopilot {
   #noteTime({ role, term, configuration: { voters, learners } }: RaftStatus): void {
     const { clock, intervalMs } = this.#parts;
     const now = clock.now();
-    const stoodStill = now - (this.#lookedMs ?? now) > gapIntervals * intervalMs;
+    const wasSuspended = now - (this.#lastCheckMs ?? now) > gapIntervals * intervalMs;
     // A node that has lost leadership can't regain it in the same term. So if the term is the same,
     // the node has led all the time.
-    if (stoodStill || term !== this.#term) this.#memberSince.clear();
-    this.#lookedMs = now;
+    if (wasSuspended || term !== this.#term) this.#memberSince.clear();
+    this.#lastCheckMs = now;
     this.#term = term;
     if (role !== "leader") return;
     const known = this.#memberSince;
@@ -93,12 +93,12 @@ export class Autopilot {
   }
 
   #dead({ id: self, configuration }: RaftStatus): Set<NodeId> {
-    const { deadServerAfterMs: patience, transport, clock } = this.#parts;
-    if (patience === 0) return new Set();
+    const { deadServerAfterMs: timeoutMs, transport, clock } = this.#parts;
+    if (timeoutMs === 0) return new Set();
     const now = clock.now();
     const isDead = (id: NodeId): boolean => {
       const heard = transport.lastContact(id) ?? -Infinity;
-      return id !== self && now - Math.max(heard, this.#memberSince.get(id) ?? now) >= patience;
+      return id !== self && now - Math.max(heard, this.#memberSince.get(id) ?? now) >= timeoutMs;
     };
     const members = [...configuration.voters, ...configuration.learners];
     return new Set(members.map(({ id }) => id).filter(isDead));

@@ -82,7 +82,7 @@ const roundMs = 150;
  * Longest pause between two rounds of requests, before jitter. Other nodes must hear from this node
  * at least every `heardMsMax`, even if a round is slow.
  */
-const restMsMax = 1000;
+const pauseMsMax = 1000;
 /** A candidate that hasn't sent anything for this long counts as gone. */
 const heardMsMax = 3000;
 /** On a busy machine, answers come late. So a candidate may also be silent for this many rounds. */
@@ -114,7 +114,7 @@ export class Formation {
    * `text` lists the view and the silent addresses of unknown nodes. `sinceMs` is the last time at
    * which `text` changed or another node had a different view.
    */
-  #standing: { readonly text: string; readonly sinceMs: number } = { text: "", sinceMs: 0 };
+  #stableView: { readonly text: string; readonly sinceMs: number } = { text: "", sinceMs: 0 };
   #reportedMs: number;
   /** How long a slow round of requests takes. One quick round lowers it only a little. */
   #roundMs = 0;
@@ -160,8 +160,8 @@ export class Formation {
       if (clusterId !== undefined) return clusterId;
       // If many nodes ask at the same time, they are too busy to answer in time, and every round
       // fails. So the longer a round takes, the longer the node pauses after it.
-      const restMs = Math.min(restMsMax, Math.max(roundMs, 2 * (clock.now() - startMs)));
-      await sleep(clock, restMs * (0.5 + random.next()), signal);
+      const pauseMs = Math.min(pauseMsMax, Math.max(roundMs, 2 * (clock.now() - startMs)));
+      await sleep(clock, pauseMs * (0.5 + random.next()), signal);
     }
   }
 
@@ -206,7 +206,7 @@ export class Formation {
     // A known node that answers late once doesn't start the wait again. It must still pledge.
     const unknown = silent.filter((address) => !view.some(({ rpcAddr }) => rpcAddr === address));
     const text = JSON.stringify([viewText(view), unknown]);
-    if (text !== this.#standing.text) this.#standing = { text, sinceMs: clock.now() };
+    if (text !== this.#stableView.text) this.#stableView = { text, sinceMs: clock.now() };
     const isFirst = view.every(({ id }) => id >= self.id);
     if (hasCluster || !isFirst) await this.#decide(async () => this.#release());
     const nodes = view.map(({ name }) => name);
@@ -230,12 +230,12 @@ export class Formation {
   #isSettled(view: readonly Member[]): boolean {
     const { clock, settleMs, self } = this.#parts;
     const mine = viewText(view);
-    const isOne = view.every(
+    const isAgreed = view.every(
       ({ id }) => id === self.id || viewText(this.#candidates.get(id)?.view ?? []) === mine,
     );
-    if (!isOne) this.#standing = { ...this.#standing, sinceMs: clock.now() };
+    if (!isAgreed) this.#stableView = { ...this.#stableView, sinceMs: clock.now() };
     const waitMs = view.length === 1 ? 2 * settleMs : settleMs;
-    return isOne && clock.now() - this.#standing.sinceMs >= waitMs;
+    return isAgreed && clock.now() - this.#stableView.sinceMs >= waitMs;
   }
 
   /**
@@ -249,8 +249,8 @@ export class Formation {
     const { heard, silent } = await this.#askAll(others);
     const hasCluster = this.#hasCluster(heard);
     const views = [this.#view(), ...heard.map((answer) => answer.view)].map(viewText);
-    const isStanding = views.every((text) => text === viewText(view));
-    if (hasCluster || silent.length > 0 || !isStanding) return undefined;
+    const isUnchanged = views.every((text) => text === viewText(view));
+    if (hasCluster || silent.length > 0 || !isUnchanged) return undefined;
     const pledged = heard.filter(({ pledge }) => isSame(pledge, proposal));
     const pledgedIds = new Set([self.id, ...pledged.map(({ member }) => member.id)]);
     if (!view.every(({ id }) => pledgedIds.has(id))) return undefined;
@@ -314,13 +314,13 @@ export class Formation {
       member,
       ...(this.#candidates.get(member.id)?.view ?? []),
     ]);
-    const said = new Set(known.map(({ rpcAddr }) => rpcAddr));
+    const advertised = new Set(known.map(({ rpcAddr }) => rpcAddr));
     const { founderAddr } = state();
-    if (founderAddr !== undefined) said.add(founderAddr);
-    for (const address of said) all.add(address);
+    if (founderAddr !== undefined) advertised.add(founderAddr);
+    for (const address of advertised) all.add(address);
     all.delete(self.rpcAddr);
     const isSpare = (address: string, silent: ReadonlySet<string>): boolean =>
-      !said.has(address) &&
+      !advertised.has(address) &&
       names.every((name) => !name.includes(address) || isSpareIn(name, address, silent));
     return { addresses: [...all], unresolved, isSpare };
   }
@@ -403,9 +403,9 @@ export class Formation {
  * IPv6) as `address`.
  */
 function isSpareIn(name: readonly string[], address: string, silent: ReadonlySet<string>): boolean {
-  const isSix = address.startsWith("[");
+  const isIpv6 = address.startsWith("[");
   const answering = name.filter((other) => !silent.has(other));
-  return answering.length > 0 && answering.every((other) => other.startsWith("[") !== isSix);
+  return answering.length > 0 && answering.every((other) => other.startsWith("[") !== isIpv6);
 }
 
 function viewText(view: readonly Member[]): string {

@@ -46,7 +46,7 @@ export interface JoinParts {
 
 const retry = Object.freeze({ baseMs: 100, maxMs: 2000 });
 /** How long a node that isn't a member keeps asking while only another cluster answers. */
-const strangeMsMax = 60_000;
+const foreignMsMax = 60_000;
 /** Other nodes may take this long to start and to elect a leader, before this node warns. */
 const startupGraceMs = 10_000;
 
@@ -64,10 +64,10 @@ export interface Joined {
 export async function join(parts: JoinParts): Promise<Joined> {
   const { self, clusterId, wasMember, logger, clock, signal } = parts;
   const graceEndMs = clock.now() + startupGraceMs;
-  let strangeSinceMs: number | undefined;
+  let foreignSinceMs: number | undefined;
   for (let attempt = 0; ; attempt += 1) {
     const addresses = await allAddresses(parts);
-    const strangers: unknown[] = [];
+    const foreignErrors: unknown[] = [];
     let silentCount = 0;
     let ownCount = 0;
     for await (const { address, greeting } of asTheyAnswer(addresses, parts)) {
@@ -85,12 +85,12 @@ export async function join(parts: JoinParts): Promise<Joined> {
       } catch (error) {
         const { code, message, fields } = ProglogError.from(error);
         if (code === "member-removed") throw error;
-        const isStranger = code === "wrong-cluster";
-        if (isStranger) strangers.push(error);
+        const isForeign = code === "wrong-cluster";
+        if (isForeign) foreignErrors.push(error);
         if (code === "unavailable") silentCount += 1;
         // The error's message says to empty the data directory. That is wrong advice if the members
         // of this node's cluster are at other addresses. So the message isn't logged.
-        const why = isStranger ? { clusterId: fields["clusterId"] } : { error: message };
+        const why = isForeign ? { clusterId: fields["clusterId"] } : { error: message };
         const isExpected = clock.now() < graceEndMs && mayBeStarting({ code, message });
         // Only the fourth attempt is logged, and then every tenth.
         const isDue = attempt % 10 === 3;
@@ -100,13 +100,14 @@ export async function join(parts: JoinParts): Promise<Joined> {
       signal.throwIfAborted();
     }
     const otherCount = addresses.length - ownCount;
-    const isStrange = strangers.length > 0 && strangers.length + silentCount === otherCount;
-    strangeSinceMs = isStrange ? (strangeSinceMs ?? clock.now()) : undefined;
-    const strangeMs = clock.now() - (strangeSinceMs ?? Infinity);
+    const isOnlyForeign =
+      foreignErrors.length > 0 && foreignErrors.length + silentCount === otherCount;
+    foreignSinceMs = isOnlyForeign ? (foreignSinceMs ?? clock.now()) : undefined;
+    const foreignMs = clock.now() - (foreignSinceMs ?? Infinity);
     // The silent addresses may be members that will come back. Only a node that was a member waits
     // for them indefinitely.
-    const isOver = silentCount === 0 || (!wasMember && strangeMs >= strangeMsMax);
-    if (isStrange && isOver) throw strangers[0];
+    const isOver = silentCount === 0 || (!wasMember && foreignMs >= foreignMsMax);
+    if (isOnlyForeign && isOver) throw foreignErrors[0];
     await sleep(parts.clock, 20 + backoffMs(parts.random, attempt, retry), signal);
   }
 }

@@ -1,8 +1,8 @@
 /**
- * Chooses who leads next, and moves leadership into the zone of `--leader-zone`.
+ * Chooses the leader's successor, and moves leadership into the zone of `--leader-zone`.
  *
  * Elections ignore zones. A leader outside the zone hands over once the voters have been steady,
- * and the target has stored a new entry and reports no trouble of its own.
+ * and the target has stored a new entry and reports no problem of its own.
  *
  * Invariant: the target would stay the leader, because its own option names its zone or is unset.
  * So leadership can't bounce between nodes whose options differ.
@@ -40,7 +40,7 @@ const retry = { firstMs: 60_000, maxMs: 3_600_000 };
 /** Round trips that differ by less than this count as equal. */
 const nearMs = 10;
 /** A member with one of these findings doesn't get the leadership. */
-const troubles: ReadonlySet<string> = new Set<FindingCode>([
+const blockingFindings: ReadonlySet<string> = new Set<FindingCode>([
   "disk-slow",
   "disk-low",
   "data-damaged",
@@ -58,7 +58,7 @@ const troubles: ReadonlySet<string> = new Set<FindingCode>([
 export class LeaderZone {
   readonly #parts: LeaderZoneParts;
   #term = 0;
-  /** Since when each voter could have taken over. */
+  /** For each voter that could take over, the time since which it has been able to. */
   #fitSince = new Map<NodeId, number>();
   #changedMs = 0;
   #triedMs = -Infinity;
@@ -82,10 +82,12 @@ export class LeaderZone {
     return { zone, obstacle: hasTarget ? this.#obstacle : none };
   }
 
-  /** Who should take over if this leader stops: a voter in the zone, or else a near one. */
+  /**
+   * The successor if this leader stops: a voter in the zone, or else one with a short round trip.
+   */
   async successor(): Promise<NodeId | undefined> {
     const { replica, roundTripMs } = this.#parts;
-    const all = await this.#withoutTroubled(replica.successors());
+    const all = await this.#withoutUnhealthy(replica.successors());
     const wanted = all.filter((id) => this.#isWanted(id));
     const choice = wanted.length > 0 && this.outside?.obstacle === undefined ? wanted : all;
     const msOf = (id: NodeId): number => roundTripMs(id) ?? Infinity;
@@ -93,27 +95,29 @@ export class LeaderZone {
     return choice.find((id) => msOf(id) <= nearestMs + nearMs);
   }
 
-  /** Leaves out the voters in the zone that report trouble, or don't answer soon. */
-  async #withoutTroubled(ids: readonly NodeId[]): Promise<NodeId[]> {
+  /** Leaves out the voters in the zone that report a problem, or don't answer in time. */
+  async #withoutUnhealthy(ids: readonly NodeId[]): Promise<NodeId[]> {
     const { replica, clock, electionTimeoutMs: timeoutMs } = this.#parts;
     const limit = { clock, timeoutMs, timeoutError: () => new Error("no answer") };
     const kept = ids.map(async (id) => {
       const member = replica.addresses.heard(id);
       if (member === undefined || !this.#isWanted(id)) return [id];
-      return withTimeout(limit, async () => this.#troubleOf(member)).then(
-        (trouble) => (trouble === undefined ? [id] : []),
+      return withTimeout(limit, async () => this.#problemOf(member)).then(
+        (problem) => (problem === undefined ? [id] : []),
         () => [],
       );
     });
     return (await Promise.all(kept)).flat();
   }
 
-  /** What keeps a member from leading. @throws ProglogError */
-  async #troubleOf({ id, rpcAddr }: NodeInfo): Promise<string | undefined> {
+  /** The reason why a member shouldn't lead, if any. @throws ProglogError */
+  async #problemOf({ id, rpcAddr }: NodeInfo): Promise<string | undefined> {
     const { peers, replica } = this.#parts;
     const options = { isForAnybody: true };
     const { findings } = await peers.call(rpcAddr, "explain", { isLocal: true }, options);
-    const found = findings.find(({ code, member }) => member?.id === id && troubles.has(code));
+    const found = findings.find(
+      ({ code, member }) => member?.id === id && blockingFindings.has(code),
+    );
     if (found !== undefined) return `has the finding ${found.code}`;
     const failure = replica.leadWatch.failureOf(id);
     return failure && "has recently failed as the leader";
@@ -133,12 +137,12 @@ export class LeaderZone {
     void task.periodic({ intervalMs, isPunctual }, async () => this.#check());
   }
 
-  /** Hands over if the time has come. */
+  /** Transfers leadership into the zone once the voters have been steady for long enough. */
   async #check(): Promise<void> {
     if (this.#asked.size > 0) this.#asked.delete(this.#parts.replica.status().leaderId ?? "");
     if (this.outside === undefined) return;
     const nowMs = this.#parts.clock.now();
-    this.#follow(nowMs);
+    this.#trackSuccessors(nowMs);
     if (nowMs - this.#triedMs < steadyMs) return;
     for (const [id, sinceMs] of this.#fitSince) {
       const isSteady = nowMs - this.#changedMs >= steadyMs || nowMs - sinceMs >= steadyAloneMs;
@@ -153,7 +157,7 @@ export class LeaderZone {
     }
   }
 
-  #follow(nowMs: number): void {
+  #trackSuccessors(nowMs: number): void {
     const { replica } = this.#parts;
     if (replica.term !== this.#term) {
       this.#term = replica.term;
@@ -173,9 +177,9 @@ export class LeaderZone {
     const asked = this.#asked.get(id);
     if (asked !== undefined && clock.now() < asked.atMs + asked.waitMs)
       return `${name} didn't take over when it was last asked`;
-    const trouble = await this.#troubleOf(member);
-    if (trouble !== undefined) return `${name} ${trouble}`;
-    // In an idle cluster, nothing else would show that its disk hangs.
+    const problem = await this.#problemOf(member);
+    if (problem !== undefined) return `${name} ${problem}`;
+    // In an idle cluster, nothing else would show that the target's disk hangs.
     const index = replica.appendNoop();
     await sleep(clock, electionTimeoutMs, signal);
     const { term, followers } = replica.status();

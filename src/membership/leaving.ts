@@ -22,16 +22,16 @@ const retryMs = 100;
  */
 export async function leave({ clock, patienceMs, ask }: LeavingParts): Promise<void> {
   const deadline = clock.now() + patienceMs;
-  let mayBeOut = false;
+  let mayBeRemoved = false;
   for (;;) {
-    const error = await answer(ask(), clock, Math.max(0, deadline - clock.now()));
+    const error = await errorOf(ask(), clock, Math.max(0, deadline - clock.now()));
     if (error === undefined) return;
     // If the outcome of one request is unknown, that request may still be carried out, even if a
     // later one is refused.
-    mayBeOut ||= error.outcome === "unknown";
+    mayBeRemoved ||= error.outcome === "unknown";
     const isFinal = !error.retryable && error.code !== "outcome-unknown";
     if (isFinal || clock.now() + retryMs >= deadline) {
-      if (!mayBeOut) throw error;
+      if (!mayBeRemoved) throw error;
       const { code, message: detail } = error;
       throw new ProglogError(code, detail, { outcome: "unknown", cause: error });
     }
@@ -43,10 +43,10 @@ export async function leave({ clock, patienceMs, ask }: LeavingParts): Promise<v
  * Returns the error that the request ends with, or undefined if it succeeds. If the request takes
  * too long, the outcome of the error is `unknown`.
  */
-async function answer(
+async function errorOf(
   asked: Promise<unknown>,
   clock: Clock,
-  patienceMs: number,
+  timeoutMs: number,
 ): Promise<ProglogError | undefined> {
   const answered = new AbortController();
   const late = (): ProglogError =>
@@ -57,7 +57,7 @@ async function answer(
   );
   // `answered` cancels the timer. A timer that is left over would keep a program that embeds the
   // node from exiting.
-  const timedOut = sleep(clock, patienceMs, answered.signal).then(late, late);
+  const timedOut = sleep(clock, timeoutMs, answered.signal).then(late, late);
   try {
     return await Promise.race([failed, timedOut]);
   } finally {

@@ -1,5 +1,5 @@
 /**
- * A node's own place in the cluster. The node joins a cluster or forms one with other new nodes,
+ * Manages a node's own membership. The node joins a cluster or forms one with other new nodes,
  * makes sure that the members know its address, and leaves.
  *
  * Invariants: a node that belongs to a cluster never forms one. A node that has started to leave
@@ -28,7 +28,7 @@ import { leave } from "./leaving.js";
 
 const membershipCheckMs = 1000;
 /** After this many checks without a leader, a node asks whether it's still a member. */
-const leaderlessLooksMin = 5;
+const leaderlessChecksMin = 5;
 /**
  * Maximum number of members that a new node remembers after they have called it, to ask them for
  * membership. Asking more of them wouldn't help.
@@ -37,7 +37,7 @@ const invitationsMax = 16;
 /** Share of the shutdown time that leaving may take. The rest is for the shutdown itself. */
 const leaveTimeShare = 0.6;
 
-/** Where the node records its place in the cluster. Every change is durable. */
+/** Where the node records its membership. Every change is durable. */
 export interface IdentityStore {
   readonly identity: Identity;
   /** Notes that the node belongs to this cluster. */
@@ -163,7 +163,7 @@ export class OwnMembership {
    * The last known addresses of the other members, from this node's identity. They are known even
    * if the node's log was damaged.
    */
-  get #noted(): readonly string[] {
+  get #savedAddresses(): readonly string[] {
     return this.#parts.directory.identity.members ?? [];
   }
 
@@ -240,11 +240,11 @@ export class OwnMembership {
 
   /** Asks until the node is a member, and notes that it belongs to that cluster. */
   async #join(): Promise<void> {
-    const { length: toldCount } = this.#parts.options.join;
+    const { length: configuredCount } = this.#parts.options.join;
     // A member that knows no other node's address can't ask anyone, and stays a member. A node
     // without a cluster continues below even if it knows no address. It waits until it hears of a
     // member, or until a member calls it.
-    const knownCount = toldCount + this.others.length + this.#noted.length;
+    const knownCount = configuredCount + this.others.length + this.#savedAddresses.length;
     const isAlone = this.#clusterId !== null && knownCount === 0;
     if (isAlone) return this.#parts.directory.noteLeft(false);
     try {
@@ -297,7 +297,7 @@ export class OwnMembership {
       addresses: () => [
         ...options.join,
         ...this.members.map((member) => member.rpcAddr),
-        ...(this.members.length === 0 ? this.#noted : []),
+        ...(this.members.length === 0 ? this.#savedAddresses : []),
         ...(this.#formation?.memberAddresses ?? []),
         ...this.#inviting,
         ...this.#reportedAddresses.values(),
@@ -307,7 +307,7 @@ export class OwnMembership {
         try {
           return await peers.join(rpcAddr, request, { isOwn: true });
         } catch (error) {
-          await this.#hearOfOthers(rpcAddr, ProglogError.from(error));
+          await this.#learnAddresses(rpcAddr, ProglogError.from(error));
           throw error;
         }
       },
@@ -322,16 +322,16 @@ export class OwnMembership {
    * If the node at `rpcAddr` knows no leader, asks it which addresses it has for the other members.
    * Without a leader, new addresses don't get into the configuration.
    */
-  async #hearOfOthers(rpcAddr: string, { code }: ProglogError): Promise<void> {
+  async #learnAddresses(rpcAddr: string, { code }: ProglogError): Promise<void> {
     const others = this.others;
     if (others.length === 0 || (code !== "no-leader" && code !== "no-quorum")) return;
     const status = await this.#parts.peers
       .call(rpcAddr, "status", { isLocal: true })
       .catch(() => undefined);
     for (const { id, rpcAddr: known } of others) {
-      const told = status?.members.find((member) => member.id === id)?.rpcAddr;
+      const reported = status?.members.find((member) => member.id === id)?.rpcAddr;
       // Addresses in the configuration needn't be remembered, because they are asked anyway.
-      if (told !== undefined && told !== known) this.#reportedAddresses.set(id, told);
+      if (reported !== undefined && reported !== known) this.#reportedAddresses.set(id, reported);
     }
   }
 
@@ -342,9 +342,9 @@ export class OwnMembership {
    */
   #watchMembership(): void {
     const { clock, logger } = this.#parts;
-    this.#noteOthers();
+    this.#saveAddresses();
     this.#parts.replica.onChange(() => {
-      this.#noteOthers();
+      this.#saveAddresses();
     });
     let withoutLeaderCount = 0;
     const run = (): void => {
@@ -352,7 +352,7 @@ export class OwnMembership {
       this.#parts.replica.disk.tidy();
       withoutLeaderCount =
         this.#parts.replica.status().leaderId === null ? withoutLeaderCount + 1 : 0;
-      this.#announce(withoutLeaderCount >= leaderlessLooksMin)
+      this.#announce(withoutLeaderCount >= leaderlessChecksMin)
         .catch((error: unknown) => {
           const { code, message } = ProglogError.from(error);
           if (code === "member-removed" && !this.#isEnding) this.#parts.onFailed(error as Error);
@@ -369,7 +369,7 @@ export class OwnMembership {
    * Saves the addresses of the other members. If this node's log is damaged one day, the node finds
    * its cluster at these addresses.
    */
-  #noteOthers(): void {
+  #saveAddresses(): void {
     const { directory, replica, logger, signal } = this.#parts;
     if (signal.aborted) return;
     const addresses = this.others.map((member) => replica.addresses.current(member).rpcAddr);
@@ -382,14 +382,14 @@ export class OwnMembership {
   async #announce(isLeaderless: boolean): Promise<void> {
     const { self } = this.#parts;
     const listed = this.members.find((member) => member.id === self.id);
-    const isRight =
+    const isUpToDate =
       listed?.rpcAddr === self.rpcAddr &&
       listed.httpAddr === self.httpAddr &&
       listed.name === self.name;
-    if (isRight && !isLeaderless) return;
+    if (isUpToDate && !isLeaderless) return;
     if (this.#parts.replica.isLeader) {
       const clusterId = this.#clusterId;
-      if (!isRight) await this.#parts.cluster.join({ clusterId, member: self, wasMember: true });
+      if (!isUpToDate) await this.#parts.cluster.join({ clusterId, member: self, wasMember: true });
       return;
     }
     // The only member of a cluster can't ask anyone. It soon leads, and then records its address
@@ -421,7 +421,7 @@ export class OwnMembership {
   async leave(): Promise<void> {
     const { clock, self, directory, logger, options } = this.#parts;
     if (!this.members.some(({ id }) => id === self.id)) return;
-    // This ends a request for membership that is under way. Otherwise, that request could add the
+    // This ends a request for membership that is in flight. Otherwise, that request could add the
     // node again after its removal.
     this.#leaving.abort(new ProglogError("unavailable", "The node is leaving."));
     try {

@@ -1,5 +1,6 @@
 /**
- * Prepares the state of a lost cluster for a new one, which a restore or a recovery founds.
+ * Advances the counters in a lost cluster's state, before a restore or a recovery bootstraps a new
+ * cluster from it.
  *
  * Programs may keep running meanwhile. They hold numbers of logs and cursors, epochs and
  * generations that the lost cluster gave out after this state was saved. The new cluster must not
@@ -28,7 +29,7 @@ const skipRandomMax = 2 ** 22;
 const numberMax = 2 ** 32 - skipMin;
 const epochSkip = 2 ** 20;
 /**
- * Epochs and generations are at least the seconds since then, so they also rise if a state is
+ * Epochs and generations are at least the seconds since this date, so they also rise if a state is
  * restored twice.
  */
 const epochZeroMs = Date.UTC(2020, 0, 1);
@@ -48,8 +49,9 @@ const rules: Readonly<Record<TableName, Inherit>> = {
 };
 
 /**
- * The state as each table hands it on. Existing logs keep their numbers. It has the newest disk
- * format, which is safe because the new cluster has only one member.
+ * Returns the state for the new cluster, after each table has applied its inheritance rule.
+ * Existing logs keep their numbers. The result has the newest disk format, which is safe because
+ * the new cluster has only one member.
  */
 export function withAdvancedCounters(
   checkpoint: Checkpoint,

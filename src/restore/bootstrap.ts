@@ -1,5 +1,5 @@
 /**
- * Makes an empty directory that of a new cluster of one node, for every kind of restore.
+ * Bootstraps a new single-node cluster in an empty data directory, for every kind of restore.
  *
  * The directory looks like that of a node that has just taken a checkpoint: an identity, a Raft log
  * with a term and no entries, the commit logs, and the checkpoint.
@@ -31,7 +31,7 @@ import { RestoreSpace } from "./restore-space.js";
 /** Names that an empty directory may contain: the lock, and what a new file system starts with. */
 const emptyNames: ReadonlySet<string> = new Set(["lock", "lost+found"]);
 /** Every cluster starts with two entries: its members and its settings. */
-const foundingCount = 2;
+const bootstrapEntryCount = 2;
 
 export interface BootstrapParts {
   /** The data directory. */
@@ -57,9 +57,10 @@ export interface RestoredIds {
 }
 
 /**
- * Runs a restore while it has the lock of the directory.
+ * Runs a restore while holding the directory's lock.
  *
- * @param log Only for a backup of one log. A named one may go into a directory that isn't empty.
+ * @param log Only for a backup of one log. A named log may be added to a directory that isn't
+ *   empty.
  * @throws UsageError if the directory can't be used.
  */
 export async function whileLocked<Result>(
@@ -99,16 +100,16 @@ async function checkEmpty(disk: Disk, log: SavedLog | undefined): Promise<boolea
 export async function bootstrapCluster<Written extends { readonly checkpoint: Checkpoint }>(
   parts: BootstrapParts,
   { ids, bytes }: { readonly ids: RestoredIds; readonly bytes: number },
-  write: (room: RestoreSpace) => Promise<Written>,
+  write: (space: RestoreSpace) => Promise<Written>,
 ): Promise<Written & RestoredIds> {
   const { disk } = parts;
   try {
-    const room = new RestoreSpace(await disk.freeBytes(), parts.raftLogFileBytes);
-    room.check(bytes);
-    const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
-    await writeIdentity(disk, { ...ids, ...whole, formation: noFormation });
+    const space = new RestoreSpace(await disk.freeBytes(), parts.raftLogFileBytes);
+    space.check(bytes);
+    const flags = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
+    await writeIdentity(disk, { ...ids, ...flags, formation: noFormation });
     await createRaftLog(parts, restoredTerm);
-    const written = await write(room);
+    const written = await write(space);
     const state = written.checkpoint;
     const checkpoint = parts.keepsRetention === false ? withoutRetention(state) : state;
     const checkpoints = await parts.openCheckpoints();
@@ -126,7 +127,7 @@ export async function bootstrapCluster<Written extends { readonly checkpoint: Ch
   }
 }
 
-/** Makes a saved state that of a new cluster, in which this node is the only member. */
+/** Converts a saved state into that of a new cluster, in which this node is the only member. */
 export function bootstrapState(
   parts: BootstrapParts,
   ids: RestoredIds,
@@ -140,7 +141,7 @@ export function bootstrapState(
   const { formerClusterId: _former, raftFile: _file, ...state } = saved;
   return {
     ...withAdvancedCounters(state, random, clock.wallNow()),
-    appliedIndex: Math.max(saved.appliedIndex, foundingCount),
+    appliedIndex: Math.max(saved.appliedIndex, bootstrapEntryCount),
     // The frames of saved segments keep their old terms. Nothing reads the terms in segments.
     appliedTerm: restoredTerm,
     configurationIndex: 1,

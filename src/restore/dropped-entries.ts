@@ -1,6 +1,6 @@
 /**
- * The entries that `recover` drops: which may be dropped, what they hold, and where
- * their files are kept (ADR-0059).
+ * Handles the entries that `recover` drops: checks that they may be dropped, counts their contents,
+ * and keeps a copy of their Raft files (ADR-0059).
  */
 import type { Entry } from "../raft/index.js";
 import { decodeConditions, decodeParts } from "../state-machine/command.js";
@@ -12,7 +12,7 @@ import { hasRecords, readHeader } from "../storage/frame.js";
 import { sequenceOf } from "../storage/raft-log/raft-file.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 
-/** What a recovery before an entry loses. Repeated and refused appends count too. */
+/** A summary of the entries that a recovery drops. It includes duplicate and refused appends. */
 export interface DroppedEntries {
   readonly firstIndex: number;
   /** The number of entries of each kind. */
@@ -44,7 +44,7 @@ export function noneDropped(firstIndex: number): DroppedEntries {
   return { firstIndex, kinds: {}, records: {}, erasureCount: 0, unreadableCount: 0 };
 }
 
-/** Counts these entries. @returns undefined without any. */
+/** Counts these entries. @returns undefined if there are none. */
 export async function allDropped(
   entries: AsyncIterable<Entry>,
 ): Promise<DroppedEntries | undefined> {

@@ -14,7 +14,7 @@ import type { ReplayParts } from "./replay.js";
 export type DryRunResult =
   | { readonly kind: "applied"; readonly state: Checkpoint }
   | { readonly kind: "bad-entry"; readonly entry: BadEntry }
-  /** Something else has ended the trial, such as a damaged segment. */
+  /** Something else has ended the dry run, such as a damaged segment. */
   | { readonly kind: "unfinished"; readonly why: string };
 
 /** Never rejects. */

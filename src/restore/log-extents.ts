@@ -1,8 +1,9 @@
 /**
- * Says how far each log of a stopped node reaches, from its checkpoint and the entries after it.
+ * Estimates the offset range of each log of a stopped node, from its checkpoint and the entries
+ * after it.
  *
- * It applies nothing, so it can't know which appends are repeats or will be refused. It counts them
- * all, and its results are upper limits.
+ * It applies nothing, so it can't know which appends are duplicates or will be refused. It counts
+ * them all, and its results are upper limits.
  */
 import type { Entry } from "../raft/index.js";
 import type { CleaningChange } from "../state-machine/cleaning-table.js";
@@ -15,14 +16,14 @@ import { blockBytes } from "../storage/disk/disk-space.js";
 import { EntryError, kindNameOf } from "../storage/entry-error.js";
 import { frameBytes, frameKinds, hasRecords, readHeader } from "../storage/frame.js";
 
-/** How far a log reaches on one node. */
+/** The offset range of a log on one node. */
 export interface LogExtent {
   readonly startOffset: number;
   /** The offset after the last record that was certainly committed. */
   readonly endOffset: number;
   /**
    * The offset after the last record if every entry in the Raft log is applied. It's an upper
-   * limit, because repeated and refused appends take no offsets.
+   * limit, because duplicate and refused appends take no offsets.
    */
   readonly endOffsetMax: number;
 }
@@ -32,7 +33,7 @@ export interface NamedLogExtent extends LogExtent {
   readonly id: number;
 }
 
-/** The most bytes that an event has besides those in its entry. */
+/** An upper limit for the bytes of a queue event, apart from those that come from its entry. */
 const eventBytesMax = 2048;
 const newLog: LogState = { segments: [], startOffset: 0, endOffset: 0 };
 
@@ -43,7 +44,7 @@ export class LogExtents {
   /** Records after the checkpoint, by the number of their log. */
   readonly #added = new Map<number, number>();
   readonly #starts = new Map<number, number>();
-  /** The names of the logs of events, by their queue. A new queue has no number here. */
+  /** The names of the event logs, by queue number. New queues share the key `undefined`. */
   readonly #eventLogs = new Map<number | undefined, Set<string>>();
   #frameBytes = 0;
 
@@ -63,7 +64,7 @@ export class LogExtents {
     }
   }
 
-  /** Takes the starts from the state after the entries. How far a trim goes depends on queues. */
+  /** Copies the start offsets from the replayed state, because queues can hold back a trim. */
   trimAs(state: Checkpoint): void {
     this.#starts.set(0, state.startOffset);
     for (const log of state.named?.logs ?? []) this.#starts.set(log.row.log, log.state.startOffset);
@@ -125,7 +126,7 @@ export class LogExtents {
   }
 
   get default(): LogExtent {
-    return this.#reachOf(0);
+    return this.#extentOf(0);
   }
 
   /** The named logs that exist after the last entry, by rising number. */
@@ -133,11 +134,11 @@ export class LogExtents {
     return Array.from(this.#table.rows(), ({ name, log }) => ({
       name,
       id: log,
-      ...this.#reachOf(log),
+      ...this.#extentOf(log),
     }));
   }
 
-  #reachOf(log: number): LogExtent {
+  #extentOf(log: number): LogExtent {
     const saved = this.#states.get(log) ?? newLog;
     const startOffset = this.#starts.get(log) ?? saved.startOffset;
     const endOffsetMax = saved.endOffset + (this.#added.get(log) ?? 0);

@@ -113,15 +113,15 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
     const { found, isDamaged } = await readRaftLog(parts, identity, checkpoint);
     const end = logEnd(found, checkpoint);
     const isCut = beforeEntry !== undefined;
-    const held = { commitIndex: checkpoint.appliedIndex, lastIndex: end.index };
-    const refusal = isCut ? whyNotBefore(beforeEntry, held) : undefined;
+    const stored = { commitIndex: checkpoint.appliedIndex, lastIndex: end.index };
+    const refusal = isCut ? whyNotBefore(beforeEntry, stored) : undefined;
     if (refusal !== undefined) throw new UsageError(refusal);
     const keepsFiles =
       isCut || (isDamaged && (await entriesBeyond(disk, end).next()).done !== true);
-    await checkRoom({ ...parts, keepsFiles }, found, checkpoint);
+    await checkDiskSpace({ ...parts, keepsFiles }, found, checkpoint);
     await disk.syncDirectory("");
     if (!isDamaged) await syncRaftLog(disk, found);
-    if (isDamaged || isCut) await removeTraces(disk, checkpoint);
+    if (isDamaged || isCut) await removeDerivedFiles(disk, checkpoint);
     const clusterId = random.uuid();
     const term = Math.max(found.hardState.term, end.term);
     const entries = entriesAfter(disk, found, checkpoint, beforeEntry);
@@ -140,8 +140,8 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
     if (keepsFiles) await keepRaftFiles(disk, keptDirectory);
     await checkpoints.save(next);
     // Clear `hasLeft`: even if the node left the former cluster, it's a member of the new one.
-    const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
-    await writeIdentity(disk, { ...identity, clusterId, ...whole });
+    const flags = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
+    await writeIdentity(disk, { ...identity, clusterId, ...flags });
     if (isDamaged) {
       await disk.removeTree(raftLogDefaults.directory);
       await disk.syncDirectory("");
@@ -191,7 +191,9 @@ async function readRaftLog(
   return { found, isDamaged: false };
 }
 
-/** The new checkpoint has the log's term, and a node refuses a log with a lower one. */
+/**
+ * Syncs the Raft log. The new checkpoint gets its term, and a node refuses a log with a lower term.
+ */
 async function syncRaftLog(disk: Disk, found: FoundLog): Promise<void> {
   const active = found.files.at(-1);
   if (active === undefined) return;
@@ -205,7 +207,7 @@ async function syncRaftLog(disk: Disk, found: FoundLog): Promise<void> {
 }
 
 /** Checks the free space. On a full disk, a log waits for space, so the recovery would hang. */
-async function checkRoom(
+async function checkDiskSpace(
   { disk, beforeEntry, keepsFiles }: RecoverParts & { readonly keepsFiles: boolean },
   found: FoundLog,
   checkpoint: Checkpoint,
@@ -221,10 +223,10 @@ async function checkRoom(
 }
 
 /**
- * Removes what a node may have made of entries that are lost now. Other records get their offsets.
+ * Removes files that a node may have derived from the lost entries, whose offsets will be reused.
  * The old checkpoint needs none of these files.
  */
-async function removeTraces(disk: Disk, { named }: Checkpoint): Promise<void> {
+async function removeDerivedFiles(disk: Disk, { named }: Checkpoint): Promise<void> {
   await disk.removeTree(keysDirectory);
   await disk.syncDirectory("");
   if ((await disk.list(namedDirectory)).length === 0) return;

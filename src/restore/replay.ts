@@ -1,9 +1,9 @@
 /**
  * Applies entries to the commit logs of a directory without a running node, as a node would.
  *
- * In a recovery, every file that the base names must stay until a new checkpoint is saved. A
- * restore has no checkpoint yet, and is thrown away if it fails. So there the files of trimmed and
- * evicted segments go at once, and the disk needs only about the local size.
+ * In a recovery, every file that the base checkpoint names must stay until a new checkpoint is
+ * saved. A restore has no checkpoint yet, and is thrown away if it fails. So a restore deletes the
+ * files of trimmed and evicted segments at once, and the disk needs only about the local size.
  */
 import type { Clock } from "../common/clock.js";
 import type { Entry } from "../raft/index.js";
@@ -24,15 +24,15 @@ import type { RestoreSpace } from "./restore-space.js";
 export interface ReplayParts {
   readonly disk: Disk;
   readonly clock: Clock;
-  /** Only for a restore, which deletes files as early as it can to stay within this room. */
+  /** Only for a restore, which deletes files as early as it can to stay within this space. */
   readonly room?: RestoreSpace;
   /** True if a restore keeps the files of the segments that the entries evict. */
   readonly isLocal?: boolean | undefined;
-  /** True if some segments lack their bytes. A rewrite of those then leaves no file. */
+  /** True if the data of some segments is missing. Rewriting those segments produces no file. */
   readonly lacksSegments?: boolean;
 }
 
-/** The erasure of a key in the cluster that is restored. */
+/** An erasure that the original cluster made after the restore target. */
 export interface LaterErasure {
   readonly log: number;
   /** The encoded record. */
@@ -66,7 +66,7 @@ export async function replayed(
 
 /** The methods throw an EntryError, a DamageError, a DiskError, or ProglogError `disk-full`. */
 export class Replay {
-  readonly #room: RestoreSpace | undefined;
+  readonly #space: RestoreSpace | undefined;
   readonly #isLocal: boolean;
   readonly #logs: CommitLogs;
   readonly #failing: Failing;
@@ -75,7 +75,7 @@ export class Replay {
   #term: number;
   #unsyncedBytes = 0;
 
-  /** @param base Its segments are in their files. Its segment size decides where new ones end. */
+  /** @param base Its segments must be on disk. Its segment size decides where new ones end. */
   static async open(parts: ReplayParts, base: Checkpoint): Promise<Replay> {
     const failing = new Failing();
     const options = {
@@ -88,7 +88,7 @@ export class Replay {
   }
 
   private constructor(parts: ReplayParts, base: Checkpoint, logs: CommitLogs, failing: Failing) {
-    this.#room = parts.room;
+    this.#space = parts.room;
     this.#isLocal = parts.isLocal === true;
     this.#logs = logs;
     this.#failing = failing;
@@ -116,7 +116,9 @@ export class Replay {
       if (change.type === "evict" && !this.#isLocal) this.#evicted.push(change.id);
     }
     this.#unsyncedBytes += entry.data.length;
-    return this.#unsyncedBytes < syncBytes && !this.#logs.isBehind ? undefined : this.#settle();
+    return this.#unsyncedBytes < syncBytes && !this.#logs.isBehind
+      ? undefined
+      : this.#syncAndCleanUp();
   }
 
   /** Appends a tombstone as `erase` does. The first leader removes the key's records. */
@@ -133,21 +135,21 @@ export class Replay {
 
   /** Makes the logs durable. @returns Their state. */
   async finish(): Promise<Checkpoint> {
-    await this.#settle();
+    await this.#syncAndCleanUp();
     return this.#machine.capture();
   }
 
-  /** On a full disk, the sync fails. Only a log's writes in the background wait for space. */
-  async #settle(): Promise<void> {
+  /** On a full disk, the sync fails instead of hanging. Only background writes wait for space. */
+  async #syncAndCleanUp(): Promise<void> {
     const logs = this.#logs;
     await this.#failing.unless(logs.sync());
     this.#unsyncedBytes = 0;
-    if (this.#room === undefined) return;
+    if (this.#space === undefined) return;
     for (const id of this.#evicted.splice(0)) {
       if (logs.has(id.log)) await logs.at(id.log).evicted.removeFiles(id);
     }
     if (logs.hasTrimmed) await this.#failing.unless(logs.removeTrimmed(this.#machine.capture()));
-    this.#room.check(logs.bytes);
+    this.#space.check(logs.bytes);
   }
 
   async close(): Promise<void> {

@@ -1,7 +1,7 @@
 /**
- * Checks that the disk has room for a restore. Otherwise a full disk would hang the restore,
- * because a log waits for space. The size of a backup in a pipe isn't known, so each part is
- * checked.
+ * Checks that the disk has enough free space for a restore. Otherwise a full disk would hang the
+ * restore, because a log waits for space. The size of a backup in a pipe isn't known, so each part
+ * is checked.
  */
 import { ProglogError } from "../common/errors.js";
 import { spareBytes } from "./offline-logs.js";
@@ -10,7 +10,7 @@ export class RestoreSpace {
   readonly #freeBytes: number;
   readonly #otherBytes: number;
 
-  /** @param freeBytes What the disk had before the restore. */
+  /** @param freeBytes The free space before the restore. */
   constructor(freeBytes: number, raftLogFileBytes: number) {
     this.#freeBytes = freeBytes;
     // The Raft log keeps one file ready beside the one in use.

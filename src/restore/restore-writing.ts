@@ -24,7 +24,7 @@ import { Failing, restoredTerm, syncBytes } from "./offline-logs.js";
 
 interface SegmentWriting {
   readonly disk: Disk;
-  /** Gives the plain bytes of a segment, and throws if they are wrong. */
+  /** Yields the uncompressed bytes of a segment, and throws if they are damaged. */
   readonly bytesOf: (ref: SegmentRef) => AsyncIterable<Buffer>;
   /** Called for each part of the backup. Throws to end the restore. */
   readonly beforeWrite: (bytes: number) => void;
@@ -74,7 +74,7 @@ async function writeSegments(
  * Writes the records of one log. They are durable when this resolves. Each erasure whose tombstone
  * is among them starts again, because the backup may still have the key's records.
  *
- * @param start A state with new numbers, and without records in this log.
+ * @param start A state with advanced counters, and without records in this log.
  * @returns That state with the log.
  */
 export async function writeLog(

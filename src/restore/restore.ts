@@ -74,7 +74,7 @@ export async function restore(parts: RestoreParts): Promise<Restored> {
   const log = wantedLog(parts);
   const saved = log === undefined ? checkpointIn(parts.backup) : emptyCheckpoint;
   const restored = await whileLocked(parts.disk, log, async (isEmpty) =>
-    isEmpty || log === undefined ? found(parts, saved, log) : addLog(parts, log),
+    isEmpty || log === undefined ? createCluster(parts, saved, log) : addLog(parts, log),
   );
   return { ...restored, logName: log?.name };
 }
@@ -97,7 +97,7 @@ function wantedLog({ backup, logName, keepsRetention }: RestoreParts): SavedLog 
 type Written = Omit<Restored, "logName">;
 
 /** Makes a new cluster in an empty directory. */
-async function found(
+async function createCluster(
   parts: RestoreParts,
   saved: Checkpoint,
   log: SavedLog | undefined,
@@ -107,8 +107,8 @@ async function found(
   const copy = bootstrapState(parts, ids, { ...saved, segmentBytes });
   const start = replacing(copy, replacedIdOf(parts), saved);
   const bytes = Math.max(backupBytes, bytesIn(allSegments(start)));
-  return bootstrapCluster(parts, { ids, bytes }, async (room) => {
-    const writing = writingOf(parts, room);
+  return bootstrapCluster(parts, { ids, bytes }, async (space) => {
+    const writing = writingOf(parts, space);
     if (log === undefined) await writeCluster(writing, start);
     const checkpoint = log === undefined ? start : await writeLog(writing, start, log);
     return { checkpoint, backup: await backup.finish() };
@@ -119,10 +119,10 @@ function replacedIdOf({ replacesSource, backup }: RestoreParts): string | undefi
   return replacesSource === true ? backup.origin.clusterId : undefined;
 }
 
-function writingOf(parts: RestoreParts, room: RestoreSpace): RestoreWriting {
+function writingOf(parts: RestoreParts, space: RestoreSpace): RestoreWriting {
   const { disk, clock, backup, signal, onProgress } = parts;
   const beforeWrite = (): void => {
-    room.check(backup.bytes);
+    space.check(backup.bytes);
     onProgress?.(backup.bytes);
     signal?.throwIfAborted();
   };
@@ -162,9 +162,9 @@ async function writeAdded(
   log: SavedLog,
 ): Promise<Pick<Restored, "backup" | "checkpoint">> {
   try {
-    const room = new RestoreSpace(await parts.disk.freeBytes(), parts.raftLogFileBytes);
-    room.check(parts.backupBytes ?? 0);
-    const checkpoint = await writeLog(writingOf(parts, room), start, log);
+    const space = new RestoreSpace(await parts.disk.freeBytes(), parts.raftLogFileBytes);
+    space.check(parts.backupBytes ?? 0);
+    const checkpoint = await writeLog(writingOf(parts, space), start, log);
     return { checkpoint, backup: await parts.backup.finish() };
   } catch (error) {
     // If the removal fails, a node deletes the files when it starts.

@@ -56,23 +56,25 @@ export async function* entriesAfter(
   const last = Math.min(logEnd(found, checkpoint).index, beforeIndex - 1);
   let open: { readonly path: string; readonly bytes: Buffer } | undefined;
   for (let index = checkpoint.appliedIndex + 1; index <= last; index += 1) {
-    const place = found.places.at(index);
-    const file = found.files.find(({ sequence }) => sequence === place?.sequence);
-    if (place === undefined || file === undefined) {
+    const location = found.places.at(index);
+    const file = found.files.find(({ sequence }) => sequence === location?.sequence);
+    if (location === undefined || file === undefined) {
       throw new DamageError("raft", 0, `entry ${String(index)} is missing`);
     }
     if (open?.path !== file.path) {
       open = { path: file.path, bytes: await readWholeFile(disk, file.path) };
     }
-    const entry = decodeEntry(open.bytes, place.position)?.entry;
+    const entry = decodeEntry(open.bytes, location.position)?.entry;
     if (entry?.index !== index) {
-      throw new DamageError(file.path, place.position, `entry ${String(index)} is damaged`);
+      throw new DamageError(file.path, location.position, `entry ${String(index)} is damaged`);
     }
     yield entry;
   }
 }
 
-/** Reads a log up to the first damage that matters. A file before the checkpoint's doesn't. */
+/**
+ * Reads a Raft log up to its first damage. Ignores damage in files before the checkpoint's file.
+ */
 export async function salvageAfter(
   disk: Disk,
   { raftFile = 0 }: Checkpoint,
@@ -99,7 +101,7 @@ export async function* entriesBeyond(
   }
 }
 
-/** From the file's header, or else from its first frame. */
+/** Reads a Raft file's salt from its header or, if that is damaged, from its first frame. */
 function saltOf(bytes: Buffer, sequence: number): number | undefined {
   try {
     return readRaftFileHeader("", bytes, sequence).salt;

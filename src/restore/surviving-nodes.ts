@@ -1,9 +1,9 @@
 /**
- * Reports what the survivors of a lost cluster have on their disks, and which survivor to recover.
+ * Reports what the surviving nodes of a lost cluster have on their disks, and which one to recover.
  *
- * It changes nothing. Survivors are ordered as in Raft's elections (§5.4.1): by the term of the
- * last entry, then by the length of the log. The first survivor in this order has every committed
- * entry that any of the others has. Voters that weren't surveyed may have had more.
+ * It changes nothing. The nodes are ordered as in Raft's elections (§5.4.1): by the term of the
+ * last entry, then by the length of the log. The first node in this order has every committed entry
+ * that any of the others has. Voters without a report may have had more.
  */
 import type { Clock } from "../common/clock.js";
 import { parseJson } from "../common/text/parse-json.js";
@@ -67,7 +67,7 @@ export interface NodeReportParts {
 }
 
 /**
- * Surveys a directory, given the result of its inspection.
+ * Builds the report for a data directory, given the result of its inspection.
  *
  * @returns undefined if the directory has no identity, or if its identity can't be read.
  */
@@ -87,9 +87,9 @@ export async function nodeReportOf(
   const damage = [...faults];
   let configuration = parseConfiguration(checkpoint.configuration);
   const kept = entriesAfter(disk, raft, checkpoint, beforeEntry);
-  const trial = await dryRunEntries({ disk, clock }, checkpoint, kept);
-  if (trial.kind === "applied") logs.trimAs(trial.state);
-  let badEntry = trial.kind === "bad-entry" ? trial.entry : undefined;
+  const dryRun = await dryRunEntries({ disk, clock }, checkpoint, kept);
+  if (dryRun.kind === "applied") logs.trimAs(dryRun.state);
+  let badEntry = dryRun.kind === "bad-entry" ? dryRun.entry : undefined;
   let dropped: DroppedEntries | undefined;
   try {
     end = logEnd(raft, checkpoint);
@@ -108,12 +108,12 @@ export async function nodeReportOf(
     } else throw error;
   }
   const { voters = [], learners = [] } = configuration ?? {};
-  const { bucket } = trial.kind === "applied" ? trial.state : checkpoint;
+  const { bucket } = dryRun.kind === "applied" ? dryRun.state : checkpoint;
   return {
     directory,
     nodeId: identity.nodeId,
     clusterId: identity.clusterId,
-    ...placeIn({ voters, learners }, identity.nodeId),
+    ...nameAndRoleIn({ voters, learners }, identity.nodeId),
     term: Math.max(raft.hardState.term, appliedTerm),
     lastIndex: end.index,
     lastTerm: end.term,
@@ -135,7 +135,7 @@ async function outvotedOf(directory: OwnDirectory): Promise<Pick<NodeReport, "is
   return (await loadOutvoted(directory)) === undefined ? {} : { isOutvoted: true };
 }
 
-function placeIn(
+function nameAndRoleIn(
   { voters, learners }: Configuration,
   nodeId: string,
 ): Pick<NodeReport, "name" | "role"> {
@@ -151,24 +151,24 @@ function placeIn(
 export interface Comparison {
   /** The most complete Raft log first. Among equal ones, damaged and outvoted nodes come last. */
   readonly order: readonly NodeReport[];
-  /** The directory to recover; undefined if none was surveyed. */
+  /** The directory to recover; undefined if there are no reports. */
   readonly best: NodeReport | undefined;
-  /** Voters that weren't surveyed. */
+  /** Voters without a report. */
   readonly missing: readonly Member[];
   /** True if the best directory certainly has every acknowledged record. */
   readonly isComplete: boolean;
 }
 
 /**
- * Compares the survivors of one cluster.
+ * Compares the surviving nodes of one cluster.
  *
  * Every acknowledged record is on a quorum of the voters. The configuration in the best directory
- * names the voters. If a change was under way, there may be one voter more or fewer (thesis §4.1).
- * If fewer than half of the named voters are missing, every quorum includes a surveyed voter, so
- * the best directory has the record.
+ * names the voters. If a change was in progress, there may be one voter more or fewer (thesis
+ * §4.1). If fewer than half of the named voters are missing, every quorum includes a voter with a
+ * report, so the best directory has the record.
  */
-export function compare(surveys: readonly NodeReport[]): Comparison {
-  const order = [...surveys].sort(
+export function compare(reports: readonly NodeReport[]): Comparison {
+  const order = [...reports].sort(
     (a, b) =>
       b.lastTerm - a.lastTerm ||
       b.lastIndex - a.lastIndex ||
@@ -180,9 +180,9 @@ export function compare(surveys: readonly NodeReport[]): Comparison {
   const ids = new Set(order.map(({ nodeId }) => nodeId));
   const voters = best?.voters ?? [];
   const missing = voters.filter(({ id }) => !ids.has(id));
-  const isWhole = order.every(({ damage }) => damage.length === 0);
+  const isIntact = order.every(({ damage }) => damage.length === 0);
   const areFew = missing.length < Math.ceil(voters.length / 2);
-  return { order, best, missing, isComplete: areFew && isWhole };
+  return { order, best, missing, isComplete: areFew && isIntact };
 }
 
 /** True if the first log is more complete than the second, in the order of Raft's elections. */
@@ -201,23 +201,23 @@ export function parseNodeReports(text: string): NodeReport[] | undefined {
   }
   if (typeof value !== "object" || value === null || !("directories" in value)) return undefined;
   const { directories } = value;
-  return Array.isArray(directories) && directories.every(isSurvey) ? directories : undefined;
+  return Array.isArray(directories) && directories.every(isNodeReport) ? directories : undefined;
 }
 
 const countFields = ["term", "lastIndex", "lastTerm", "commitIndex", "endOffset", "endOffsetMax"];
 const listFields = ["voters", "learners", "damage"];
 
-function isSurvey(value: unknown): value is NodeReport {
+function isNodeReport(value: unknown): value is NodeReport {
   if (typeof value !== "object" || value === null) return false;
-  const survey = value as Record<string, unknown>;
-  const hasCounts = countFields.every((field) => Number.isSafeInteger(survey[field]));
-  const hasLists = listFields.every((field) => Array.isArray(survey[field]));
-  const { logs = [], nodeId } = survey;
-  const hasLogs = Array.isArray(logs) && logs.every(isNamedReach);
+  const report = value as Record<string, unknown>;
+  const hasCounts = countFields.every((field) => Number.isSafeInteger(report[field]));
+  const hasLists = listFields.every((field) => Array.isArray(report[field]));
+  const { logs = [], nodeId } = report;
+  const hasLogs = Array.isArray(logs) && logs.every(isNamedExtent);
   return hasCounts && hasLists && hasLogs && typeof nodeId === "string";
 }
 
-function isNamedReach(value: unknown): value is NamedLogExtent {
+function isNamedExtent(value: unknown): value is NamedLogExtent {
   if (typeof value !== "object" || value === null) return false;
   const { name, startOffset, endOffset, endOffsetMax } = value as Record<string, unknown>;
   const offsets = [startOffset, endOffset, endOffsetMax];

@@ -1,6 +1,6 @@
 /**
  * Serves the operations (common/api/operations.ts) over gRPC, each at the path of its binding. The
- * caller's right is checked before (server/access-check.ts).
+ * caller's permission has already been checked (server/access-check.ts).
  */
 import type {
   Server,

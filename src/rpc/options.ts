@@ -15,9 +15,9 @@ export interface RpcOptions {
   readonly recordBytesMax: number;
   /** The largest message to receive or send. */
   readonly messageBytesMax: number;
-  /** Maximum number of unary calls under way, over all connections. */
+  /** Maximum number of unary calls in flight, over all connections. */
   readonly callsInFlightMax: number;
-  /** Maximum number of unary calls that wait on purpose. They don't count as under way. */
+  /** Maximum number of unary calls that wait on purpose. They don't count as in flight. */
   readonly waitingCallsMax: number;
   /**
    * Maximum number of open streams, over all connections. The limit applies separately to streams
@@ -30,7 +30,7 @@ export interface RpcOptions {
    */
   readonly relayStreamsMax: number;
   /**
-   * Maximum number of unary calls under way on one connection. HTTP/2 has a single limit for calls
+   * Maximum number of unary calls in flight on one connection. HTTP/2 has a single limit for calls
    * and streams together. The server sets that limit to the sum of this option and `streamsMax`. A
    * client delays calls that would exceed this sum.
    */
@@ -45,7 +45,7 @@ export interface RpcOptions {
   /** The same limit in bytes. */
   readonly streamBytesInFlightMax: number;
   /**
-   * Maximum bytes of appends under way, over all calls. Further appends are refused as
+   * Maximum bytes of appends in flight, over all calls. Further appends are refused as
    * `overloaded`.
    */
   readonly appendBytesInFlightMax: number;
@@ -55,7 +55,7 @@ export interface RpcOptions {
   readonly readerBytesMax: number;
   /** Maximum memory for the records that wait for streams. By default, `streamsMax` limits it. */
   readonly readerMemoryBytes?: number;
-  /** How long `close()` waits for the calls that are under way. */
+  /** How long `close()` waits for the calls that are in flight. */
   readonly closeTimeoutMs: number;
 }
 

@@ -1,10 +1,11 @@
 /**
- * Serves one stream `Calls`, which frequent operations share (ADR-0083). Each call passes the gate
- * as a unary one does, with its own rights, audit, time limit, signal and span.
+ * Serves one `Calls` stream, which multiplexes frequent operations (ADR-0083). Each call passes the
+ * gate as a unary one does, with its own permissions, audit, timeout, signal and span.
  *
- * Invariants: calls never wait for each other, and large answers are sent in parts that take turns.
- * The stream ends with a status only after every call that has started is answered. A call counts
- * towards the stream's limit until its answer is written, so a caller must read to go on.
+ * Invariants: calls never wait for each other, and large answers are sent in parts that are
+ * interleaved. The stream ends with a status only after every call that has started is answered. A
+ * call counts towards the stream's limit until its answer is written, so a caller must read to
+ * continue.
  */
 import { Metadata } from "@grpc/grpc-js";
 
@@ -115,12 +116,12 @@ export class CallsStream {
       throw invalid(`A stream may have at most ${sharedMax.calls} calls under way.`);
     const method = this.#parts.methods.get(item.method);
     const fits = this.#stopped === undefined && request.length <= sharedMax.requestBytes;
-    const visit = fits ? this.#context.visit.branch() : undefined;
-    if (method === undefined || visit === undefined) this.#answer(id, AnswerKind.DECLINED);
-    else this.#start(item, method, visit);
+    const auth = fits ? this.#context.visit.branch() : undefined;
+    if (method === undefined || auth === undefined) this.#answer(id, AnswerKind.DECLINED);
+    else this.#start(item, method, auth);
   }
 
-  #start(item: CallItem, method: ServedMethod, visit: AuthContext): void {
+  #start(item: CallItem, method: ServedMethod, auth: AuthContext): void {
     const { path, handle, sharedBytesMax = Infinity } = method;
     const { gate, clock } = this.#parts;
     const { id, request, isForwarded } = item;
@@ -130,7 +131,7 @@ export class CallsStream {
       if (this.#running.get(id) !== cancel) return;
       this.#running.delete(id);
       timer.cancel();
-      visit.end();
+      auth.end();
       this.#answer(id, kind, body);
     };
     const fail = (error: unknown): void => {
@@ -151,7 +152,7 @@ export class CallsStream {
     };
     const timer = clock.setTimer(Math.min(item.timeoutMs || timeoutMsMax, timeoutMsMax), cancel);
     this.#running.set(id, cancel);
-    const scope = admit(visit, { path, requestStream: false });
+    const scope = admit(auth, { path, requestStream: false });
     if (scope instanceof ProglogError) {
       fail(scope);
       return;
@@ -162,7 +163,7 @@ export class CallsStream {
       metadata,
       traceparent,
       controller,
-      visit,
+      visit: auth,
       scope,
       isForwarded,
       cut: cancel,
@@ -197,17 +198,17 @@ export class CallsStream {
 
   #nextMessage(): Buffer {
     const items: Buffer[] = [];
-    let room = sharedMax.messageBytes;
+    let freeBytes = sharedMax.messageBytes;
     for (const answer of this.#answers.values()) {
       const { id, kind, body } = answer;
       this.#answers.delete(id);
-      if (body.length > room) {
-        items.push(encodeAnswer({ id, kind: AnswerKind.PART, body: body.subarray(0, room) }));
-        this.#answers.set(id, { id, kind, body: body.subarray(room) });
+      if (body.length > freeBytes) {
+        items.push(encodeAnswer({ id, kind: AnswerKind.PART, body: body.subarray(0, freeBytes) }));
+        this.#answers.set(id, { id, kind, body: body.subarray(freeBytes) });
         break;
       }
       items.push(encodeAnswer(answer));
-      room -= body.length;
+      freeBytes -= body.length;
     }
     return joined(items);
   }

@@ -20,14 +20,14 @@ export interface Entry {
   readonly token?: string;
   /** A DNS name of a certificate, or its common name if it has no DNS names. */
   readonly certificate?: string;
-  /** The name of an issuer. The entry is for those of its tokens that have all `claims`. */
+  /** The name of an issuer. The entry applies to that issuer's tokens that match all `claims`. */
   readonly issuer?: string;
   readonly claims?: Fields;
   /** A word that those tokens must also have in `scope` or `scp`. */
   readonly scope?: string | undefined;
 }
 
-/** Somebody who signs tokens: with a shared secret, or with the keys at an address or in a file. */
+/** An issuer of JWTs. Its tokens are verified with a shared secret, or a JWKS URL or file. */
 export type IssuerEntry = {
   readonly name: string;
   readonly issuer: string;
@@ -62,7 +62,7 @@ const secretBytesMin = 32;
  * What people write in place of a secret: a public key, an address, a path or a placeholder. Taken
  * as the key, it would let anyone who knows that text sign tokens.
  */
-const knowablePatterns = [
+const nonSecretPatterns = [
   /-----BEGIN |"kty"/,
   /^[a-z]+:\/\//,
   /^(?:\.{1,2}|\/(?:etc|home|mnt|opt|run|secrets|srv|var))\//,
@@ -84,13 +84,13 @@ export function readContent(content: unknown): Content {
   }
   const issuers = listed.map((issuer, at) => issuerOf(issuer, `issuer ${at + 1}`));
   const entries = tokens.map((entry, at) => entryOf(entry, `entry ${at + 1}`, issuers));
-  refuseRepeats(issuers, "name", "issuer");
+  refuseDuplicates(issuers, "name", "issuer");
   for (const field of ["name", "token", "certificate"] as const)
-    refuseRepeats(entries, field, "entry");
+    refuseDuplicates(entries, field, "entry");
   return { enforce, entries, issuers };
 }
 
-function refuseRepeats<Item>(
+function refuseDuplicates<Item>(
   items: readonly Item[],
   field: keyof Item & string,
   kind: string,
@@ -166,8 +166,8 @@ function keysOf(keys: unknown, where: string): readonly string[] | undefined {
   if (!Array.isArray(keys) || keys.length > keyCountMax || !keys.every(isText)) {
     throw invalid(`needs a list of at most ${keyCountMax} quoted strings for "keys" in ${where}`);
   }
-  const flaw = keys.map(patternProblem).find(isText);
-  if (flaw !== undefined) throw invalid(`has a key in ${where} with ${flaw}`);
+  const problem = keys.map(patternProblem).find(isText);
+  if (problem !== undefined) throw invalid(`has a key in ${where} with ${problem}`);
   return keys;
 }
 
@@ -230,7 +230,7 @@ function secretOf(secret: unknown, where: string): string {
   if (!isText(secret) || Buffer.byteLength(secret) < secretBytesMin) {
     throw invalid(`needs a string of at least ${secretBytesMin} bytes for secret in ${where}`);
   }
-  if (knowablePatterns.some((pattern) => pattern.test(secret))) {
+  if (nonSecretPatterns.some((pattern) => pattern.test(secret))) {
     throw invalid(
       `needs the secret itself in ${where}, not a placeholder, a path, an address or a public ` +
         "key. For public keys, use jwks",
@@ -240,12 +240,12 @@ function secretOf(secret: unknown, where: string): string {
   throw invalid(`has a space or a line break around the secret in ${where}`);
 }
 
-/** True if `jwks` is an address, and not a file's path. */
+/** True if `jwks` is a URL, and not a file's path. */
 export function isAddress(jwks: string): boolean {
   return jwks.includes("://");
 }
 
-/** Whoever can change keys on their way can sign tokens. So only loopback may do without TLS. */
+/** Requires TLS except on loopback, because anyone who alters keys in transit can forge tokens. */
 function isSafe(address: string): boolean {
   if (!URL.canParse(address)) return false;
   const { protocol, hostname, username, password } = new URL(address);

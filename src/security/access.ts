@@ -36,16 +36,16 @@ export function basicPasswordOf(authorization: string | undefined): string | und
 export class Access {
   /** The token that this node sends to other nodes. It stays the same until a restart. */
   readonly nodeToken: string | undefined;
-  /** The calls and connections under way (auth-context.ts). */
+  /** The auth contexts of the open calls and connections that `review` checks. */
   readonly visits = new Set<{ review(): void }>();
-  /** How many streams or waits each owner of narrowed tokens has. */
+  /** The number of open streams or waiting calls of each owner of narrowed tokens. */
   readonly shares = new Map<string, number>();
   #rules: Rules;
   #verifier: Verifier | undefined;
 
   /** @throws The errors of `Rules`. */
-  constructor(content: unknown, terms: AccessOptions = { requiresTls: false }) {
-    this.#rules = new Rules(content, terms);
+  constructor(content: unknown, options: AccessOptions = { requiresTls: false }) {
+    this.#rules = new Rules(content, options);
     this.nodeToken = this.#rules.nodeToken;
   }
 
@@ -75,14 +75,17 @@ export class Access {
     this.review();
   }
 
-  /** Ends the calls whose token has expired, or whose rights have shrunk. */
+  /** Ends the calls whose token has expired, or whose caller has lost permissions. */
   review(): void {
-    for (const visit of this.visits) visit.review();
+    for (const context of this.visits) context.review();
   }
 
-  /** Finds out what a caller may do. Only a new JWT takes time. It never throws or rejects. */
-  passOf(proof: Credentials): Permissions | Promise<Permissions> {
-    const { token, caller } = proof;
+  /**
+   * Resolves a caller's permissions. Returns a promise only if a JWT must be verified first. It
+   * never throws or rejects.
+   */
+  passOf(credentials: Credentials): Permissions | Promise<Permissions> {
+    const { token, caller } = credentials;
     const [rules, verifier] = [this.#rules, this.#verifier];
     // Tokens in the file may have dots too.
     const isSigned =
@@ -90,22 +93,23 @@ export class Access {
       token?.includes(".") === true &&
       rules.holderOf(token) === undefined &&
       rules.refusalOf(caller) === undefined;
-    if (!isSigned) return this.#passBy({ ...proof, signed: undefined });
-    const signed = proof.signed?.isCurrent() === true ? proof.signed : verifier.verify(token);
-    if (!(signed instanceof Promise)) return this.#passBy({ ...proof, signed });
+    if (!isSigned) return this.#applyRules({ ...credentials, signed: undefined });
+    const signed =
+      credentials.signed?.isCurrent() === true ? credentials.signed : verifier.verify(token);
+    if (!(signed instanceof Promise)) return this.#applyRules({ ...credentials, signed });
     return signed.then(
-      async (learned) => this.passOf({ ...proof, signed: learned }),
-      (error: unknown) => this.#passBy(proof, ProglogError.from(error)),
+      async (verified) => this.passOf({ ...credentials, signed: verified }),
+      (error: unknown) => this.#applyRules(credentials, ProglogError.from(error)),
     );
   }
 
   /** With `enforce: false`, a JWT is checked only for the audit trail. */
-  #passBy(proof: Credentials, refusal?: ProglogError): Permissions {
+  #applyRules(credentials: Credentials, refusal?: ProglogError): Permissions {
     const rules = this.#rules;
-    const pass =
-      refusal === undefined ? (rules.trial ?? rules).passOf(proof) : new Permissions(refusal);
-    if (rules.trial === undefined) return pass;
-    return rules.passOf({ ...proof, signed: undefined, trial: pass });
+    const permissions =
+      refusal === undefined ? (rules.trial ?? rules).passOf(credentials) : new Permissions(refusal);
+    if (rules.trial === undefined) return permissions;
+    return rules.passOf({ ...credentials, signed: undefined, trial: permissions });
   }
 
   /**

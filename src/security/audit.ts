@@ -1,7 +1,8 @@
 /**
- * The audit trail: which calls are in it, and how many refusals.
+ * Writes the audit trail. It decides which calls are audited, and rate-limits the refusals.
  *
- * It must never contain a token, a value or a key. The subject of an operation may have a key.
+ * The trail must never contain a token, a value or a key. The subject of an operation may contain a
+ * key.
  */
 import type { CursorRequest } from "../common/api/log-description.js";
 import { operations, subjectOf } from "../common/api/operations.js";
@@ -26,21 +27,21 @@ interface AuditLogger {
   info(fields: object, event: string): void;
 }
 
-/** Starts the result of a call that only `enforce: false` has let through. */
+/** The prefix of the result of a call that was allowed only because of `enforce: false`. */
 export const unenforcedPrefix = "would-be-";
 const repeatMs = 60_000;
 const recentMax = 10_000;
 const refusalsPerSecondMax = 10;
-/** Strangers choose names too. No valid name is longer. */
+/** Names are truncated, because anonymous callers can send any. No valid name is longer. */
 const nameLengthMax = 256;
 
 export class Audit {
   readonly #logger: AuditLogger;
   readonly #clock: Clock;
-  /** The refusals since `#second` was set. */
+  /** The number of refusals in the current one-second window. */
   #refusalCount = 0;
-  #second: Timer | undefined;
-  /** The lines that aren't repeated before `#forgetAtMs`. */
+  #windowTimer: Timer | undefined;
+  /** Recently written lines, whose duplicates are suppressed until `#forgetAtMs`. */
   readonly #recent = new Set<string>();
   #forgetAtMs = -Infinity;
 
@@ -53,13 +54,15 @@ export class Audit {
    * @param result `ok`, `unknown`, `revoked` or an error's code.
    * @param series Equal lines of one series are written once a minute.
    */
-  note(doer: Principal, deed: AuditEvent, result: string, series?: string): void {
-    const [log, name] = [deed.log, deed.name].map((text) => text?.slice(0, nameLengthMax) ?? null);
-    const line = { ...doer, operation: deed.operation, log, name, result };
+  note(principal: Principal, event: AuditEvent, result: string, series?: string): void {
+    const [log, name] = [event.log, event.name].map(
+      (text) => text?.slice(0, nameLengthMax) ?? null,
+    );
+    const line = { ...principal, operation: event.operation, log, name, result };
     const id = series === undefined ? undefined : JSON.stringify([series, line]);
     if (id !== undefined && this.#isRecent(id)) return;
     if (isRefusal(result) || result.startsWith(unenforcedPrefix)) {
-      this.#second ??= this.#clock.setTimer(1000, () => this.flush());
+      this.#windowTimer ??= this.#clock.setTimer(1000, () => this.flush());
       if (++this.#refusalCount > refusalsPerSecondMax) return;
     }
     if (id !== undefined) this.#recent.add(id);
@@ -78,8 +81,8 @@ export class Audit {
   /** Reports how many refusals were left out. */
   flush(): void {
     const count = this.#refusalCount - refusalsPerSecondMax;
-    this.#second?.cancel();
-    [this.#second, this.#refusalCount] = [undefined, 0];
+    this.#windowTimer?.cancel();
+    [this.#windowTimer, this.#refusalCount] = [undefined, 0];
     if (count > 0) this.#logger.info({ count }, "audit-skipped");
   }
 }
@@ -98,7 +101,7 @@ export function isAudited<N extends Name>(name: N, request: In<N>): boolean {
   return right === "admin" || name === "runSchedule" || subjectOf(name, request) !== undefined;
 }
 
-/** Only a reader says where it saw the cursor, or has a claim. */
+/** True for a consumer's commit. Only a consumer sends its last seen offset or a claim's epoch. */
 function isCommit(request: CursorRequest): boolean {
   if (request.type !== "put" || request.reset === true) return false;
   return request.from !== undefined || (request.epoch ?? 0) > 0;

@@ -1,9 +1,9 @@
 /**
- * One request over HTTP, one gRPC call or one Kafka connection, as access control sees it: who the
- * caller is, whether its rights still hold, and what goes into the audit trail.
+ * The authentication and authorization state of one HTTP request, gRPC call or Kafka connection. It
+ * identifies the caller, notices when permissions are revoked, and writes audit events.
  *
- * Invariants: with access control, a visit has no rights before `identify`. A visit that is watched
- * or holds a share must be ended.
+ * Invariants: with access control, a context has no permissions before `identify`. A context that
+ * is watched or counts towards a quota (`takeShare`) must be ended.
  */
 import type { In, Name } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
@@ -25,220 +25,227 @@ export interface AuthServices {
   readonly audit?: Audit | undefined;
 }
 
-/** What a visit depends on. */
+/** The permissions that an open call or connection depends on. */
 interface Requirements {
-  /** It can't do without the first one. */
+  /** The caller must have the first permission, but needn't have had the others. */
   readonly rights: readonly [Right, ...Right[]];
-  /** True if more requests may come. It then also ends if rights grow, to get the new ones. */
+  /**
+   * True if more requests may arrive. The context is then also revoked if these permissions grow,
+   * so that the caller reconnects with the new ones.
+   */
   readonly takesRequests?: boolean;
 }
 
-const openPass = new Permissions([anonymousGrant]);
-const noPass = new Permissions(
+const allPermissions = new Permissions([anonymousGrant]);
+const noPermissions = new Permissions(
   new ProglogError("unauthenticated", "The caller hasn't been authenticated yet."),
 );
 /** One owner of narrowed tokens may have a tenth of a server's streams, and of its waits. */
-const shareDivisor = 10;
+const quotaDivisor = 10;
 
 export class AuthContext {
-  /** What the caller asks for, as far as that is known. */
+  /** The audit event for the current request, with the details that are known so far. */
   deed: AuditEvent = { operation: "" };
-  /** Called once, when the caller has lost rights that the visit depends on. */
+  /** Called once, when the context is revoked. */
   onRevoked: ((reason: ProglogError) => void) | undefined;
-  readonly #guard: AuthServices;
+  readonly #services: AuthServices;
   readonly #protocol: Principal["protocol"];
   readonly #address: () => string;
-  #pass: Permissions;
-  /** What the pass was made from. */
+  #permissions: Permissions;
+  /** The credentials and rules from which the permissions were resolved. */
   #basis: { readonly proof: Credentials; readonly rules: Rules } | undefined;
-  #needs: Requirements | undefined;
+  #requirements: Requirements | undefined;
   #revoked: ProglogError | undefined;
-  #share: string | undefined;
-  #isOver = false;
-  /** The error that the trail has as the result of a deed. */
-  #noted: unknown;
-  /** True once the trail says that this visit would be refused. */
-  #hasFailedTrial = false;
+  #quotaKey: string | undefined;
+  #hasEnded = false;
+  /** The error that `audited` has already recorded, so that it isn't recorded twice. */
+  #auditedError: unknown;
+  /** True once the audit trail says that enforced rules would refuse this caller. */
+  #hasUnenforcedRefusal = false;
 
-  constructor(guard: AuthServices, protocol: Principal["protocol"], address: () => string) {
-    this.#guard = guard;
+  constructor(services: AuthServices, protocol: Principal["protocol"], address: () => string) {
+    this.#services = services;
     this.#protocol = protocol;
     this.#address = address;
-    this.#pass = guard.access === undefined ? openPass : noPass;
+    this.#permissions = services.access === undefined ? allPermissions : noPermissions;
   }
 
   get pass(): Permissions {
-    return this.#pass;
+    return this.#permissions;
   }
 
-  /** Why the visit must end, if it must. */
+  /** The reason why the context was revoked, if it was. */
   get revoked(): ProglogError | undefined {
     return this.#revoked;
   }
 
-  /** Finds the caller's pass. @returns A promise, if that takes time. It never rejects. */
+  /** Authenticates the caller. @returns A promise if a JWT must be verified. It never rejects. */
   identify(proof: Credentials): Promise<void> | undefined {
-    return this.#find(proof, (pass) => (this.#pass = pass));
+    return this.#resolvePermissions(proof, (permissions) => (this.#permissions = permissions));
   }
 
-  #find(proof: Credentials, take: (pass: Permissions) => void): Promise<void> | undefined {
-    const { access } = this.#guard;
+  #resolvePermissions(
+    proof: Credentials,
+    onResolved: (permissions: Permissions) => void,
+  ): Promise<void> | undefined {
+    const { access } = this.#services;
     if (access === undefined) return undefined;
     const basis = (this.#basis = { proof, rules: access.rules });
     const found = access.passOf(proof);
     if (found instanceof Permissions) {
-      take(found);
+      onResolved(found);
       return undefined;
     }
     access.visits.delete(this);
-    return found.then((pass) => {
+    return found.then((permissions) => {
       if (this.#basis !== basis) return;
-      if (this.#needs !== undefined) this.watch(this.#needs);
-      take(pass);
+      if (this.#requirements !== undefined) this.watch(this.#requirements);
+      onResolved(permissions);
     });
   }
 
   /**
-   * Makes the visit of one call that this watched stream carries.
+   * Creates the context of one call that is multiplexed on this watched stream.
    *
-   * @returns Undefined if the caller must prove again who it is.
+   * @returns Undefined if the caller must authenticate again.
    */
   branch(): AuthContext | undefined {
     this.review();
-    // A visit isn't watched while its token is being checked again.
-    const isKnown = this.#guard.access?.visits.has(this) ?? true;
+    // A context isn't watched while its token is being checked again.
+    const isKnown = this.#services.access?.visits.has(this) ?? true;
     if (!isKnown || this.#revoked !== undefined) return undefined;
-    const visit = new AuthContext(this.#guard, this.#protocol, this.#address);
-    visit.#pass = this.#pass;
-    visit.#basis = this.#basis;
-    return visit;
+    const context = new AuthContext(this.#services, this.#protocol, this.#address);
+    context.#permissions = this.#permissions;
+    context.#basis = this.#basis;
+    return context;
   }
 
-  /** Runs a check of the caller's rights. @throws What the check throws. */
-  check(check: (pass: Permissions) => void): void {
-    check(this.#pass);
+  /** Runs a check of the caller's permissions. @throws What the check throws. */
+  check(check: (permissions: Permissions) => void): void {
+    check(this.#permissions);
     this.rehearse(check);
   }
 
-  /** The logs for which the caller has this right. @throws ProglogError if it lacks it. */
+  /** The logs for which the caller has this permission. @throws ProglogError if it lacks it. */
   scopeOf(needed: Right): LogScope {
-    const scope = this.#pass.scopeOf(needed);
-    if (this.#pass.trial === undefined) return scope;
+    const scope = this.#permissions.scopeOf(needed);
+    if (this.#permissions.trial === undefined) return scope;
     return scope.observed((log) =>
-      this.rehearse((pass) => pass.scopeOf(needed).check(log), { ...this.deed, log }),
+      this.rehearse((permissions) => permissions.scopeOf(needed).check(log), { ...this.deed, log }),
     );
   }
 
-  /** With `enforce: false`, notes the first check that would refuse the visit without it. */
-  rehearse(check: (pass: Permissions) => void, deed = this.deed): void {
-    const { trial } = this.#pass;
-    if (trial === undefined || this.#hasFailedTrial) return;
+  /** With `enforce: false`, audits the first check that would fail if the rules were enforced. */
+  rehearse(check: (permissions: Permissions) => void, event = this.deed): void {
+    const { trial } = this.#permissions;
+    if (trial === undefined || this.#hasUnenforcedRefusal) return;
     try {
       check(trial);
     } catch (error) {
       if (!(error instanceof ProglogError)) throw error;
-      this.#hasFailedTrial = isRefusal(error.code);
-      if (this.#hasFailedTrial) this.note(deed, unenforcedPrefix + error.code, "trial");
+      this.#hasUnenforcedRefusal = isRefusal(error.code);
+      if (this.#hasUnenforcedRefusal) this.note(event, unenforcedPrefix + error.code, "trial");
     }
   }
 
-  /** From now on, the visit is revoked if these rights shrink or its token expires. */
-  watch(needs: Requirements): void {
-    this.#needs = needs;
-    if (!this.#isOver) this.#guard.access?.visits.add(this);
+  /** From now on, revokes the context if these permissions shrink or its token expires. */
+  watch(requirements: Requirements): void {
+    this.#requirements = requirements;
+    if (!this.#hasEnded) this.#services.access?.visits.add(this);
   }
 
-  /** Checks the pass again, if the rules, the keys or the time may have outdated it. */
+  /** Resolves the permissions again if the rules or issuer keys changed, or the token expired. */
   review(): void {
-    const [basis, needs, { signed }] = [this.#basis, this.#needs, this.#pass];
-    if (basis === undefined || needs === undefined || this.#revoked !== undefined) return;
+    const [basis, requirements, { signed }] = [this.#basis, this.#requirements, this.#permissions];
+    if (basis === undefined || requirements === undefined || this.#revoked !== undefined) return;
     const isValid = signed === undefined || (signed.isCurrent() && signed.untimely() === undefined);
-    if (isValid && basis.rules === this.#guard.access?.rules) return;
-    void this.#find({ ...basis.proof, signed }, (next) => {
-      this.#revoked = lossOf(needs, { former: this.#pass, next });
-      this.#hasFailedTrial = false;
-      if (this.#revoked === undefined) this.#pass = next;
-      else if (!this.#isOver) this.onRevoked?.(this.#revoked);
+    if (isValid && basis.rules === this.#services.access?.rules) return;
+    void this.#resolvePermissions({ ...basis.proof, signed }, (next) => {
+      this.#revoked = revocationOf(requirements, { former: this.#permissions, next });
+      this.#hasUnenforcedRefusal = false;
+      if (this.#revoked === undefined) this.#permissions = next;
+      else if (!this.#hasEnded) this.onRevoked?.(this.#revoked);
     });
   }
 
   /**
-   * Counts a stream or a wait of a narrowed token, until the visit ends.
+   * Counts a stream or waiting call towards the quota of a narrowed token's owner, until `end`.
    *
-   * @param countMax How many of this kind the server takes from all callers together.
-   * @returns The refusal, if the token's owner has used up its share.
+   * @param countMax How many of this kind the server accepts from all callers together.
+   * @returns The refusal, if the token's owner has used up its quota.
    */
   takeShare(
     kind: "streams" | "streams of calls" | "waiting calls",
     countMax: number,
   ): ProglogError | undefined {
-    const [pass, shares] = [this.#pass, this.#guard.access?.shares];
-    if ((!pass.isNarrowed && pass.keys === undefined) || shares === undefined) return undefined;
-    if (this.#share !== undefined || this.#isOver) return undefined;
-    const share = `${this.#protocol} ${kind} ${pass.signed?.owner ?? pass.name ?? ""}`;
-    const count = shares.get(share) ?? 0;
-    if (count >= countMax / shareDivisor) {
+    const [permissions, shares] = [this.#permissions, this.#services.access?.shares];
+    if ((!permissions.isNarrowed && permissions.keys === undefined) || shares === undefined)
+      return undefined;
+    if (this.#quotaKey !== undefined || this.#hasEnded) return undefined;
+    const key = `${this.#protocol} ${kind} ${permissions.signed?.owner ?? permissions.name ?? ""}`;
+    const count = shares.get(key) ?? 0;
+    if (count >= countMax / quotaDivisor) {
       const detail = `The owner of a narrowed token may have at most ${count} ${kind} at once.`;
       return new ProglogError("overloaded", detail);
     }
-    shares.set((this.#share = share), count + 1);
+    shares.set((this.#quotaKey = key), count + 1);
     return undefined;
   }
 
   end(): void {
-    const { access } = this.#guard;
-    if (this.#isOver || access === undefined) return;
-    this.#isOver = true;
+    const { access } = this.#services;
+    if (this.#hasEnded || access === undefined) return;
+    this.#hasEnded = true;
     access.visits.delete(this);
-    if (this.#share === undefined) return;
-    const count = (access.shares.get(this.#share) ?? 1) - 1;
-    if (count === 0) access.shares.delete(this.#share);
-    else access.shares.set(this.#share, count);
+    if (this.#quotaKey === undefined) return;
+    const count = (access.shares.get(this.#quotaKey) ?? 1) - 1;
+    if (count === 0) access.shares.delete(this.#quotaKey);
+    else access.shares.set(this.#quotaKey, count);
   }
 
-  /** Runs an operation, and notes it in the audit trail if it belongs there. */
+  /** Runs an operation, and records it in the audit trail if it belongs there. */
   run<N extends Name, T>(name: N, request: In<N>, work: () => Promise<T>): Promise<T> {
     this.deed = auditEventOf(name, request);
     return isAudited(name, request) ? this.audited(work) : work();
   }
 
-  /** Notes the current deed with its result. */
+  /** Runs `work`, and records the current audit event with the result. */
   async audited<T>(work: () => Promise<T>): Promise<T> {
-    // A closed socket has no address.
-    const [doer, deed] = [this.#doer(), this.deed];
+    // Read the address first, because a closed socket doesn't have one.
+    const [principal, event] = [this.#principal(), this.deed];
     let result = "ok";
     try {
       return await work();
     } catch (error) {
       result =
         error instanceof ProglogError && error.outcome !== "unknown" ? error.code : "unknown";
-      // The deed had started, so no flood of refusals may push it out of the trail.
+      // The operation had started, so the rate limit for refusals must not drop its event.
       if (error === this.#revoked) result = "revoked";
-      this.#noted = error;
+      this.#auditedError = error;
       throw error;
     } finally {
-      this.#guard.audit?.note(doer, deed, result);
+      this.#services.audit?.note(principal, event, result);
     }
   }
 
-  /** Notes an error that the caller gets, if it's a refusal. */
+  /** Audits an error that is sent to the caller, if it's a denial of access. */
   noteFailure(error: unknown): void {
-    if (error === this.#noted) return;
+    if (error === this.#auditedError) return;
     if (error instanceof ProglogError && isRefusal(error.code)) this.note(this.deed, error.code);
   }
 
   /** See `Audit.note`. */
-  note(deed: AuditEvent, result: string, series?: string): void {
-    this.#guard.audit?.note(this.#doer(), deed, result, series);
+  note(event: AuditEvent, result: string, series?: string): void {
+    this.#services.audit?.note(this.#principal(), event, result, series);
   }
 
-  #doer(): Principal {
-    const caller = this.#pass.trial?.name ?? this.#pass.name;
+  #principal(): Principal {
+    const caller = this.#permissions.trial?.name ?? this.#permissions.name;
     return { caller, address: this.#address(), protocol: this.#protocol };
   }
 }
 
-function lossOf(
+function revocationOf(
   { rights, takesRequests = false }: Requirements,
   { former, next }: Readonly<Record<"former" | "next", Permissions>>,
 ): ProglogError | undefined {
@@ -251,6 +258,6 @@ function lossOf(
   const isNewlyNarrowed = !former.isNarrowed && next.isNarrowed;
   const hasKeys = keepsKeys({ former: former.keys, next: next.keys });
   if (rights.every(isKept) && hasKeys && !isNewlyNarrowed) return undefined;
-  // The call may still be allowed. Clients repeat it after this error, and so find out.
+  // The call may still be allowed. Clients retry after this error, which checks them again.
   return new ProglogError("unavailable", "The caller's permissions have changed. Retry.");
 }

@@ -1,5 +1,6 @@
 /**
- * One secret or key set, kept up to date. Issuers with the same `jwks` share it.
+ * Caches and refreshes the secret or key set (JWKS) that verifies an issuer's tokens. Issuers with
+ * the same `jwks` share it.
  *
  * Invariants: the last keys stay in use, however long the provider fails. Callers can cause at most
  * one fetch in `askPauseMs`.
@@ -13,18 +14,18 @@ import type { Check } from "./jwt.js";
 
 export interface IssuerParts {
   readonly clock: Clock;
-  /** Returns the text at an address or in a file. It ends in bounded time. */
+  /** Reads a key set from a URL or a file. It settles within a bounded time. */
   readonly readKeys: (jwks: string) => Promise<string>;
   readonly logger: { warn(fields: object, event: string): void };
 }
 
 const refreshMs = 600_000;
 const retryMs = 30_000;
-/** Shorter than the time for which clients repeat a call. */
+/** The minimum interval of fetches that callers trigger. Clients retry for longer than this. */
 const askPauseMs = 5000;
-/** For a file, and for an address that hasn't given any keys yet. */
+/** The refresh interval for a file, and for a URL while there are no keys. */
 const shortPauseMs = 2000;
-const askersMax = 10_000;
+const firstSeenMax = 10_000;
 
 export class IssuerKeys {
   /** An issuer that uses these keys. */
@@ -35,10 +36,10 @@ export class IssuerKeys {
   failure: string | undefined;
   readonly #parts: IssuerParts;
   /** How many fetches had started when each token first asked for its key, oldest first. */
-  readonly #askers = new Map<string, number>();
+  readonly #firstSeen = new Map<string, number>();
   #fetchCount = 0;
-  /** The number of the last fetch that gave keys. */
-  #goodFetch = 0;
+  /** The number of the last fetch that returned keys. */
+  #lastGoodFetch = 0;
   #text: string | undefined;
   #fetching: Promise<void> | undefined;
   #dueMs = -Infinity;
@@ -55,23 +56,24 @@ export class IssuerKeys {
   }
 
   /**
-   * Looks for a key that a token needs, unless that was done a moment ago.
+   * Fetches the keys again for a token that they don't verify, unless that was just done.
    *
-   * @returns True if the keys were read after the token first came. Older keys prove nothing.
+   * @returns True if the keys were read after the token was first seen. An older key set may just
+   *   lack a new key.
    */
   async askFor(tokenId: string): Promise<boolean> {
-    const cameAt = this.#askers.get(tokenId) ?? this.#fetchCount;
-    this.#askers.set(tokenId, cameAt);
-    const [oldest = ""] = this.#askers.keys();
-    if (this.#askers.size > askersMax) this.#askers.delete(oldest);
+    const firstSeenAt = this.#firstSeen.get(tokenId) ?? this.#fetchCount;
+    this.#firstSeen.set(tokenId, firstSeenAt);
+    const [oldest = ""] = this.#firstSeen.keys();
+    if (this.#firstSeen.size > firstSeenMax) this.#firstSeen.delete(oldest);
     const nowMs = this.#parts.clock.now();
     if (this.#fetching === undefined && nowMs - this.#askedMs >= askPauseMs) {
       this.#askedMs = nowMs;
       this.#refresh();
     }
-    // A failing provider may hang, and another server may have the key.
+    // Don't wait for a failing provider. It may hang, and another server may have the key.
     if (this.failure === undefined) await this.#fetching;
-    return this.#goodFetch > cameAt;
+    return this.#lastGoodFetch > firstSeenAt;
   }
 
   #refresh(): void {
@@ -85,9 +87,9 @@ export class IssuerKeys {
     try {
       const text = await readKeys(jwks);
       if (text !== this.#text) [this.check, this.#text] = [checkOf(text), text];
-      // It withdraws all keys. But it may be a mistake, so callers are told to try again.
+      // An empty set revokes all keys. It may be a mistake, so callers are told to retry.
       if (this.check === undefined) throw new Error("the key set is empty");
-      [this.#goodFetch, this.failure] = [this.#fetchCount, undefined];
+      [this.#lastGoodFetch, this.failure] = [this.#fetchCount, undefined];
     } catch (error) {
       const reason = (error as Error).message;
       if (reason !== this.failure)

@@ -1,6 +1,7 @@
 /**
- * Everything that uses `jose`. For CommonJS, the build bundles this file with that library, so it
- * must import no other code of ours. An address or a key inside a token is never used.
+ * Decodes JWTs and verifies their signatures. Only this file uses `jose`. For CommonJS, the build
+ * bundles this file with that library, so it must import no other code of ours. A URL or a key
+ * inside a token is never used.
  */
 import { createLocalJWKSet, decodeJwt, decodeProtectedHeader, errors, jwtVerify } from "jose";
 import type { JSONWebKeySet, JWTVerifyGetKey, JWTVerifyOptions } from "jose";
@@ -15,10 +16,10 @@ export interface TokenProblem {
   readonly isKeyUnknown?: boolean;
 }
 
-/** Checks a token's signature, and that it has an end. Its times are checked at each use. */
+/** Verifies a token's signature, and that it has `exp`. Its times are checked at each use. */
 export type Check = (token: string) => Promise<TokenProblem | undefined>;
 
-/** Bounds the work for a token that fits several keys. */
+/** Bounds the work for a token that matches several keys. */
 const triedKeysMax = 8;
 const hashBits = [256, 384, 512];
 const keySetAlgorithms = [
@@ -63,10 +64,10 @@ function checkWith(
   algorithms: string[],
   isUnknown: (kid: string | undefined) => boolean,
 ): Check {
-  const terms = { algorithms, requiredClaims: ["exp"], clockTolerance: Number.MAX_SAFE_INTEGER };
+  const options = { algorithms, requiredClaims: ["exp"], clockTolerance: Number.MAX_SAFE_INTEGER };
   return async (token) => {
     try {
-      await verify(token, keys, terms);
+      await verify(token, keys, options);
       return undefined;
     } catch (error) {
       if (error instanceof errors.JWTClaimValidationFailed) {
@@ -87,21 +88,21 @@ function checkWith(
   };
 }
 
-/** During a rotation several keys can fit, because `kid` is optional and needn't be unique. */
+/** During a rotation several keys can match, because `kid` is optional and needn't be unique. */
 async function verify(
   token: string,
   keys: JWTVerifyGetKey,
-  terms: JWTVerifyOptions,
+  options: JWTVerifyOptions,
 ): Promise<unknown> {
   try {
-    return await jwtVerify(token, keys, terms);
+    return await jwtVerify(token, keys, options);
   } catch (error) {
     if (!(error instanceof errors.JWKSMultipleMatchingKeys)) throw error;
     let triedCount = 0;
     for await (const key of error) {
       if (++triedCount > triedKeysMax) throw error;
       try {
-        return await jwtVerify(token, key, terms);
+        return await jwtVerify(token, key, options);
       } catch (failure) {
         // Claims are checked after the signature. After any other failure, the next key may fit.
         if (failure instanceof errors.JWTClaimValidationFailed) throw failure;

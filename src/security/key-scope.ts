@@ -1,5 +1,6 @@
 /**
- * The keys that a caller may read, by the `keys` of its entries and of its token's claim `proglog`.
+ * Works out which record keys a caller may read, from the `keys` in its entries of the access file
+ * and in its token's `proglog` claim.
  *
  * Invariant: a claim is only ever plain text. It can't become a wildcard or another placeholder,
  * and can't reach past the separator that follows it.
@@ -30,7 +31,9 @@ export function patternProblem(pattern: string): string | undefined {
     : undefined;
 }
 
-/** Fills in an entry's patterns. Those that the claims don't fit are left out. */
+/**
+ * Substitutes claims into an entry's patterns. Drops a pattern if a claim is missing or unusable.
+ */
 export function rangesFor(
   patterns: readonly string[],
   claims: Readonly<Record<string, unknown>>,

@@ -9,7 +9,7 @@ import { ProglogError } from "../common/errors.js";
 
 /** The owner of a token or a certificate, and the logs that the owner may use. */
 export interface LogUser {
-  /** The start of an error about the owner's rights, such as "The token of orders". */
+  /** The start of an error about the owner's permissions, such as "The token of orders". */
   readonly shown: string;
   /** Names of logs, or prefixes followed by `*`. Undefined: all logs. */
   readonly logs?: readonly string[] | undefined;
@@ -39,7 +39,7 @@ export class LogScope {
     return this.isWhole ? undefined : this.#users.flatMap(({ logs = [] }) => logs);
   }
 
-  /** The same scope, which tells a listener of each log that passes `check`. */
+  /** Returns a copy of this scope that calls `onCheck` for each log that passes `check`. */
   observed(onCheck: (log: string) => void): LogScope {
     const scope = new LogScope(this.#users);
     scope.#onCheck = onCheck;

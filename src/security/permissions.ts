@@ -1,6 +1,6 @@
 /**
- * What one caller may do, under the rules of one moment. A pass never changes, so all checks of
- * one request agree. auth-context.ts notices when it is outdated.
+ * The permissions of one caller under one version of the access rules. They are immutable, so all
+ * checks of one request agree. auth-context.ts notices when they are outdated.
  */
 import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";
@@ -11,23 +11,23 @@ import type { LogUser } from "./log-scope.js";
 import { includes, rights } from "./rights.js";
 import type { Right } from "./rights.js";
 
-/** The owner of a token or a certificate, and the owner's right. */
+/** A permission that is granted to the owner of a token or a certificate. */
 export interface Grant extends LogUser {
   /** For the audit trail. */
   readonly name: string | null;
   readonly right: Right;
-  /** With keys, the right counts only for a call that has a `keyedLog`. */
+  /** If set, the grant applies only to calls that have a `keyedLog`. */
   readonly keys?: KeyScope;
 }
 
-/** The claim `proglog`, with which a token gives up rights. */
+/** The `proglog` claim, with which a token restricts its own permissions. */
 export interface Narrowing {
   readonly right: Right;
   readonly logs: readonly string[] | undefined;
   readonly keys: KeyScope;
 }
 
-/** A JWT whose signature, issuer and audience are right. Its time may be over. */
+/** A JWT whose signature, issuer and audience are verified. It may have expired. */
 export interface SignedToken {
   /** The names of its issuer in the access file, one for each audience. */
   readonly issuers: readonly string[];
@@ -43,12 +43,12 @@ export interface SignedToken {
   untimely(): ProglogError | undefined;
 }
 
-/** What a caller has shown. */
+/** The credentials that a caller has presented. */
 export interface Credentials {
   readonly caller: Caller;
   readonly token: string | undefined;
   readonly signed?: SignedToken | undefined;
-  /** The log of a call that holds its caller to `Permissions.keys`. */
+  /** The log that the call reads, if the call enforces `Permissions.keys`. */
   readonly keyedLog?: string | undefined;
   readonly trial?: Permissions | undefined;
 }
@@ -64,15 +64,15 @@ const keysOnly = "may only read and follow the records of its keys, over HTTP";
 
 export class Permissions {
   readonly signed: SignedToken | undefined;
-  /** Why the caller has no right at all, if that is so. */
+  /** The reason why authentication failed, if it did. The caller then has no permissions. */
   readonly refusal: ProglogError | undefined;
   /** The keys that the caller may read in the call's `keyedLog`. */
   readonly keys: KeyScope;
-  /** With `enforce: false`, the pass that the caller would have without it. It gives no right. */
+  /** With `enforce: false`, the permissions that enforced rules would give. Only for auditing. */
   readonly trial: Permissions | undefined;
   readonly #isByKey: boolean;
-  /** The highest right comes first. */
-  readonly #holders: readonly Grant[];
+  /** The highest permission comes first. */
+  readonly #grants: readonly Grant[];
 
   constructor(
     found: readonly Grant[] | ProglogError,
@@ -81,71 +81,75 @@ export class Permissions {
     this.signed = signed;
     this.trial = trial;
     this.refusal = found instanceof ProglogError ? found : undefined;
-    this.#holders =
+    this.#grants =
       found instanceof ProglogError
         ? []
         : [...found].sort((one, other) => rights.indexOf(other.right) - rights.indexOf(one.right));
     this.#isByKey = keyedLog !== undefined;
-    this.keys = keyedLog === undefined ? undefined : keysIn(keyedLog, this.#holders);
+    this.keys = keyedLog === undefined ? undefined : keysIn(keyedLog, this.#grants);
   }
 
   /** True if the token has the claim `proglog`, or all of the caller's entries have keys. */
   get isNarrowed(): boolean {
-    return this.signed?.narrowing !== undefined || areKeyScoped(this.#holders);
+    return this.signed?.narrowing !== undefined || areKeyScoped(this.#grants);
   }
 
   /** The names of the caller's entries, and a JWT's subject. Null if the caller is unknown. */
   get name(): string | null {
-    const names = new Set(this.#holders.flatMap(({ name }) => name ?? []));
+    const names = new Set(this.#grants.flatMap(({ name }) => name ?? []));
     const entries = names.size > 0 ? [...names].join(",") : (this.signed?.issuers[0] ?? null);
     const subject = this.signed?.subject;
     return entries === null || subject === undefined ? entries : `${entries}:${subject}`;
   }
 
-  /** The logs for which the caller has this right; undefined if it lacks the right. */
+  /** The logs for which the caller has this permission; undefined if it lacks the permission. */
   find(needed: Right): LogScope | undefined {
-    const fit = this.#holders.filter(
+    const matching = this.#grants.filter(
       ({ right, keys }) => includes(right, needed) && (keys === undefined || this.#isByKey),
     );
-    if (fit.some(({ logs }) => logs === undefined)) return everyLog;
-    return fit.length > 0 ? new LogScope(fit) : undefined;
+    if (matching.some(({ logs }) => logs === undefined)) return everyLog;
+    return matching.length > 0 ? new LogScope(matching) : undefined;
   }
 
-  /** The same as `find`. @throws ProglogError if the caller lacks the right. */
+  /** The same as `find`. @throws ProglogError if the caller lacks the permission. */
   scopeOf(needed: Right): LogScope {
     const scope = this.find(needed);
     if (scope === undefined) throw this.lack(needed);
     return scope;
   }
 
-  /** The error for a right that the caller lacks. */
+  /** The error for a permission that the caller lacks. */
   lack(needed: Right): ProglogError {
     if (needed === "read") return this.refusal ?? this.#denied(keysOnly);
-    const { right = "read" } = this.#holders[0] ?? {};
+    const { right = "read" } = this.#grants[0] ?? {};
     return this.refusal ?? this.#denied(`may ${may[right]}, but not ${may[needed]}`);
   }
 
-  /** For what shows or touches all logs. @throws ProglogError `permission-denied` */
+  /**
+   * Refuses a token with a `proglog` claim, for calls that cover all logs.
+   *
+   * @throws ProglogError `permission-denied`
+   */
   refuseNarrowed(): void {
     if (this.signed?.narrowing === undefined) return;
     throw this.#denied(`is narrowed by its "proglog" claim, so it can't be used here`);
   }
 
   #denied(what: string): ProglogError {
-    return new LogScope(this.#holders).denied(what);
+    return new LogScope(this.#grants).denied(what);
   }
 }
 
-/** True if there are holders, and each is limited to some keys. */
-export function areKeyScoped(holders: readonly Grant[]): boolean {
-  return holders.length > 0 && holders.every(({ keys }) => keys !== undefined);
+/** True if there are grants, and each is limited to some keys. */
+export function areKeyScoped(grants: readonly Grant[]): boolean {
+  return grants.length > 0 && grants.every(({ keys }) => keys !== undefined);
 }
 
-function keysIn(log: string, holders: readonly Grant[]): KeyScope {
-  const readers = holders.filter((holder) => new LogScope([holder]).has(log));
+function keysIn(log: string, grants: readonly Grant[]): KeyScope {
+  const readers = grants.filter((grant) => new LogScope([grant]).has(log));
   if (readers.some(({ keys }) => keys === undefined)) return undefined;
   return readers.flatMap(({ keys = [] }) => keys);
 }
 
-/** Every caller, if neither a token nor a certificate is required. */
+/** The grant of every caller, if neither a token nor a certificate is required. */
 export const anonymousGrant: Grant = { name: null, shown: "The caller", right: "node" };

@@ -1,11 +1,11 @@
 /**
- * The rights that a caller can have. Each right includes the lower ones, so their order must never
- * change.
+ * The permissions that a caller can have. Each permission includes the lower ones, so their order
+ * must never change.
  */
 
 /**
- * The rights, lowest first: to read, to append, to change the cluster, and to act as one of its
- * nodes.
+ * The permissions, lowest first: to read, to append, to change the cluster, and to act as one of
+ * its nodes.
  */
 export const rights = ["read", "write", "admin", "node"] as const;
 export type Right = (typeof rights)[number];

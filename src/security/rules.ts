@@ -3,7 +3,7 @@
  *
  * Invariants: tokens are only kept as hashes, except for the one that nodes send to each other. If
  * TLS is required, only a caller with a node's certificate can act as a node. A token's own claim
- * never widens a right.
+ * never widens a permission.
  */
 import { hash } from "node:crypto";
 import type { X509Certificate } from "node:crypto";
@@ -20,7 +20,7 @@ import type { Credentials, Grant, SignedToken } from "./permissions.js";
 import { includes } from "./rights.js";
 import type { Right } from "./rights.js";
 
-/** What callers must prove. */
+/** How callers must authenticate. */
 export interface AccessOptions {
   /**
    * True: callers must use TLS, and without an access file they need a certificate that the
@@ -30,29 +30,31 @@ export interface AccessOptions {
 }
 
 export class Rules {
-  /** The first token with the right `node`. */
+  /** The first token with the `node` permission. */
   readonly nodeToken: string | undefined;
   readonly issuers: readonly IssuerEntry[];
   readonly requiresTls: boolean;
-  /** If false, callers have at least the rights that they would have without an access file. */
+  /**
+   * If false, callers have at least the permissions that they would have without an access file.
+   */
   readonly isEnforced: boolean;
   /** With `enforce: false`, the rules as they would be without it. */
   readonly trial: Rules | undefined;
   /** The same for files with the same content, whatever their layout. */
   readonly digest: string;
   /**
-   * The owner of each token, by the token's hash. With hashes, the time that a look-up takes
+   * The grant of each token, by the token's hash. With hashes, the time that a look-up takes
    * doesn't reveal anything about existing tokens.
    */
   readonly #byToken = new Map<string, Grant>();
   readonly #byCertificate: readonly Entry[];
   /**
-   * Caches the owner of each certificate that callers have presented, because the search is slow.
+   * Caches the grant of each certificate that callers have presented, because the search is slow.
    */
-  readonly #certified = new WeakMap<X509Certificate, Grant | undefined>();
+  readonly #certificateCache = new WeakMap<X509Certificate, Grant | undefined>();
   readonly #byIssuer: readonly Entry[];
-  /** The same for JWTs. */
-  readonly #claimed = new WeakMap<SignedToken, readonly Grant[]>();
+  /** Caches the grants of each JWT. */
+  readonly #jwtCache = new WeakMap<SignedToken, readonly Grant[]>();
 
   /**
    * @param content The parsed access file: `{tokens: [{name, right, token}, …]}`. `undefined`
@@ -82,25 +84,25 @@ export class Rules {
     }
   }
 
-  passOf(proof: Credentials): Permissions {
-    const { token, caller, signed } = proof;
+  passOf(credentials: Credentials): Permissions {
+    const { token, caller, signed } = credentials;
     const refusal = this.refusalOf(caller) ?? signed?.untimely();
-    if (refusal !== undefined) return new Permissions(refusal, proof);
+    if (refusal !== undefined) return new Permissions(refusal, credentials);
     const own =
-      signed === undefined ? [this.holderOf(token) ?? []].flat() : this.#holdersFor(signed);
+      signed === undefined ? [this.holderOf(token) ?? []].flat() : this.#grantsFor(signed);
     const isNarrowed = this.isEnforced && (signed?.narrowing !== undefined || areKeyScoped(own));
-    const holders = [
+    const grants = [
       ...own,
       // The certificate may be that of a proxy, and must not undo the narrowing.
-      isNarrowed ? undefined : this.#certifiedHolder(caller),
+      isNarrowed ? undefined : this.#certificateGrant(caller),
       this.isEnforced || this.requiresTls ? undefined : anonymousGrant,
-    ].filter((holder) => holder !== undefined);
-    if (holders.length > 0) return new Permissions(holders, proof);
+    ].filter((grant) => grant !== undefined);
+    if (grants.length > 0) return new Permissions(grants, credentials);
     const detail =
       signed === undefined
-        ? this.#missing(token, caller)
+        ? this.#unauthenticatedDetail(token, caller)
         : "No entry of this node's access file matches the token's claims.";
-    return new Permissions(new ProglogError("unauthenticated", detail), proof);
+    return new Permissions(new ProglogError("unauthenticated", detail), credentials);
   }
 
   /** What is wrong with the connection of a caller, whatever it asks for. */
@@ -113,14 +115,14 @@ export class Rules {
     return new ProglogError("unauthenticated", `The caller's certificate ${fault}.`);
   }
 
-  /** The owner of a token that stands in the file. */
+  /** The grant of a token that is listed in the access file. */
   holderOf(token: string | undefined): Grant | undefined {
-    const holder = token === undefined ? undefined : this.#byToken.get(hashOf(token));
+    const grant = token === undefined ? undefined : this.#byToken.get(hashOf(token));
     // With TLS, only a certificate proves that the caller is a node. A stolen token isn't enough.
-    return holder?.right === "node" && this.requiresTls ? { ...holder, right: "admin" } : holder;
+    return grant?.right === "node" && this.requiresTls ? { ...grant, right: "admin" } : grant;
   }
 
-  #holdersFor(signed: SignedToken): readonly Grant[] {
+  #grantsFor(signed: SignedToken): readonly Grant[] {
     const { right: rightMax = "admin", logs: wanted } = signed.narrowing ?? {};
     const narrowed = ({ name, right, logs, keys }: Entry): Grant => ({
       name,
@@ -129,22 +131,22 @@ export class Rules {
       logs: commonLogs(logs, wanted),
       keys: commonKeys(keys && rangesFor(keys, signed.claims), signed.narrowing?.keys),
     });
-    const holders =
-      this.#claimed.get(signed) ??
+    const grants =
+      this.#jwtCache.get(signed) ??
       this.#byIssuer.filter((entry) => matches(entry, signed)).map(narrowed);
-    this.#claimed.set(signed, holders);
-    return holders;
+    this.#jwtCache.set(signed, grants);
+    return grants;
   }
 
-  #certifiedHolder({ certificate }: Caller): Grant | undefined {
+  #certificateGrant({ certificate }: Caller): Grant | undefined {
     if (certificate === undefined) return undefined;
-    if (!this.#certified.has(certificate)) {
-      this.#certified.set(certificate, this.#holderNamedIn(certificate));
+    if (!this.#certificateCache.has(certificate)) {
+      this.#certificateCache.set(certificate, this.#findCertificateGrant(certificate));
     }
-    return this.#certified.get(certificate);
+    return this.#certificateCache.get(certificate);
   }
 
-  #holderNamedIn(certificate: X509Certificate): Grant | undefined {
+  #findCertificateGrant(certificate: X509Certificate): Grant | undefined {
     const certified = (whose: string, right: Right): Grant => {
       return { name: nameIn(certificate), shown: `The certificate of ${whose}`, right };
     };
@@ -159,7 +161,7 @@ export class Rules {
     return { ...certified(name, right), name, logs, keys: keys?.map(rangeOf) };
   }
 
-  #missing(token: string | undefined, { certificate }: Caller): string {
+  #unauthenticatedDetail(token: string | undefined, { certificate }: Caller): string {
     if (!this.isEnforced) {
       const what = "a certificate signed by the cluster's CA";
       return `This cluster requires ${what} (the options tlsCert and tlsKey).`;

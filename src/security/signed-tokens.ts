@@ -1,8 +1,8 @@
 /**
- * Checks JWTs, and remembers the good ones. A server loads this file only if it has issuers.
+ * Verifies JWTs, and caches the valid ones. A server loads this file only if it has issuers.
  *
- * Invariants: a signature is checked once, however many calls show it at the same time. What is
- * remembered holds no right, so new rules apply at once. Errors never quote a token.
+ * Invariants: a signature is checked once, however many calls present it at the same time. The
+ * cache holds no permissions, so new rules apply at once. Errors never quote a token.
  */
 import { ProglogError } from "../common/errors.js";
 import { Semaphore } from "../common/semaphore.js";
@@ -19,14 +19,14 @@ import type { Narrowing, SignedToken } from "./permissions.js";
 import { hashOf } from "./rules.js";
 
 const tokenLengthMax = 8192;
-const knownMax = 10_000;
-const underwayMax = 10_000;
-/** Checks share Node's threads with the disk, so only this many are handed over at once. */
+const cachedMax = 10_000;
+const inFlightMax = 10_000;
+/** Signature checks share Node's thread pool with disk I/O, so only this many run at once. */
 const checksMax = 16;
 /** How far the clocks of an issuer and a server may differ. */
 const toleranceMs = 30_000;
 const subjectLengthMax = 256;
-/** Five minutes from now, given in milliseconds by mistake, lie far beyond this. */
+/** Catches an `exp` or `nbf` that was given in milliseconds instead of seconds. */
 const dateMsMax = Date.UTC(10_000, 0);
 
 interface Issuer {
@@ -34,8 +34,8 @@ interface Issuer {
   readonly keys: IssuerKeys;
 }
 
-/** A token that isn't checked yet. Its claims can be a reason to refuse it, and nothing more. */
-interface Shown {
+/** A token that isn't verified yet. Its claims may be used to refuse it, but never to allow it. */
+interface UnverifiedToken {
   readonly token: string;
   readonly id: string;
   readonly claims: Fields;
@@ -51,9 +51,9 @@ export class SignedTokens implements Verifier {
   readonly #parts: IssuerParts;
   #issuers: readonly Issuer[] = [];
   /** By the token's hash, oldest first. */
-  readonly #known = new Map<string, SignedToken>();
-  readonly #underway = new Map<string, Promise<SignedToken>>();
-  readonly #checks = new Semaphore({ placesMax: checksMax, waitingMax: underwayMax });
+  readonly #cache = new Map<string, SignedToken>();
+  readonly #inFlight = new Map<string, Promise<SignedToken>>();
+  readonly #checks = new Semaphore({ placesMax: checksMax, waitingMax: inFlightMax });
 
   constructor(parts: IssuerParts) {
     this.#parts = parts;
@@ -63,7 +63,7 @@ export class SignedTokens implements Verifier {
     return this.#issuers;
   }
 
-  /** Keys stay while their `jwks` does, because the provider may be down just now. */
+  /** Sets the issuers. Keys are kept if their `jwks` is unchanged, as the provider may be down. */
   trust(entries: readonly IssuerEntry[]): void {
     if (JSON.stringify(entries) === JSON.stringify(this.#issuers.map(({ entry }) => entry))) return;
     const bySource = new Map(this.#issuers.map(({ entry, keys }) => [sourceOf(entry), keys]));
@@ -82,32 +82,32 @@ export class SignedTokens implements Verifier {
 
   verify(token: string): SignedToken | Promise<SignedToken> {
     const id = hashOf(token);
-    const known = this.#known.get(id);
-    const found = known?.isCurrent() === true ? known : this.#underway.get(id);
+    const cached = this.#cache.get(id);
+    const found = cached?.isCurrent() === true ? cached : this.#inFlight.get(id);
     if (found !== undefined) return found;
-    if (this.#underway.size >= underwayMax) {
+    if (this.#inFlight.size >= inFlightMax) {
       return Promise.reject(
         new ProglogError("overloaded", "Too many tokens are waiting to be verified. Retry."),
       );
     }
-    const learning = this.#learn(token, id)
+    const verifying = this.#verifyUncached(token, id)
       .then((signed) => this.#remember(id, signed))
-      .finally(() => this.#underway.delete(id));
-    this.#underway.set(id, learning);
-    return learning;
+      .finally(() => this.#inFlight.delete(id));
+    this.#inFlight.set(id, verifying);
+    return verifying;
   }
 
   #remember(id: string, signed: SignedToken): SignedToken {
-    this.#known.set(id, signed);
-    for (const [oldest, token] of this.#known) {
+    this.#cache.set(id, signed);
+    for (const [oldest, token] of this.#cache) {
       const isAlive = token.expiresMs + toleranceMs > this.#parts.clock.wallNow();
-      if (isAlive && this.#known.size <= knownMax) break;
-      this.#known.delete(oldest);
+      if (isAlive && this.#cache.size <= cachedMax) break;
+      this.#cache.delete(oldest);
     }
     return signed;
   }
 
-  async #learn(token: string, id: string): Promise<SignedToken> {
+  async #verifyUncached(token: string, id: string): Promise<SignedToken> {
     if (token.length > tokenLengthMax) throw refused(`has over ${tokenLengthMax} characters`);
     const claims = claimsIn(token);
     if (claims === undefined) throw refused("isn't in this node's access file, and isn't a JWT");
@@ -117,38 +117,44 @@ export class SignedTokens implements Verifier {
     const isSettled = ({ entry }: Issuer): boolean =>
       signers.some((signer) => audienceOf(signer) === audienceOf(entry));
     for (const issuer of issuersFor(claims, all)) {
-      // Audiences add up. Of several issuers with one audience, the first that fits counts.
+      // A token gets the permissions of all its audiences. If several issuers share an audience,
+      // the first that verifies the token applies.
       if (isSettled(issuer)) continue;
-      const verdict = await this.#judge({ token, id, claims }, issuer);
+      const verdict = await this.#verifyWithIssuer({ token, id, claims }, issuer);
       verdicts.push(verdict);
       if (verdict.flaw === undefined) signers.push(issuer.entry);
     }
     const isCurrent = (): boolean =>
       all === this.#issuers && verdicts.every(({ keys, check }) => keys.check === check);
-    // With the rights of only some audiences, the caller would get a final `permission-denied`.
+    // With the permissions of only some audiences, the caller would get a final
+    // `permission-denied`.
     const doubt = verdicts.find((one) => one.flaw === "doubt" && !isSettled(one));
     if (doubt === undefined && signers.length > 0) return this.#signed(claims, signers, isCurrent);
-    const { flaw } = doubt ?? verdicts.at(-1) ?? {};
-    if (typeof flaw === "object") throw refused(flaw.text);
-    // A refusal would end the caller's loops, although its token may be good.
+    const { flaw: problem } = doubt ?? verdicts.at(-1) ?? {};
+    if (typeof problem === "object") throw refused(problem.text);
+    // A refusal would end the caller's consumers, although its token may be valid.
     const detail = "This server doesn't have the current keys of the token's issuer. Try again.";
     throw new ProglogError("unavailable", detail);
   }
 
-  async #judge({ token, id, claims }: Shown, issuer: Issuer): Promise<Verdict> {
+  async #verifyWithIssuer(
+    { token, id, claims }: UnverifiedToken,
+    issuer: Issuer,
+  ): Promise<Verdict> {
     const { keys, entry } = issuer;
     let { check } = keys;
-    let flaw = await this.#check(token, check);
-    if (check !== undefined && flaw?.mayBeNewKey !== true) return { ...issuer, check, flaw };
-    // No key would help, and only a refusal makes a client get another token.
+    let problem = await this.#check(token, check);
+    if (check !== undefined && problem?.mayBeNewKey !== true)
+      return { ...issuer, check, flaw: problem };
+    // New keys can't help an expired token, and only a refusal makes a client renew it.
     if (Number(claims["exp"]) * 1000 + toleranceMs <= this.#parts.clock.wallNow()) {
-      return { ...issuer, check, flaw: flaw ?? { text: "has expired" } };
+      return { ...issuer, check, flaw: problem ?? { text: "has expired" } };
     }
-    const isWithdrawn = this.#known.get(id)?.issuers.includes(entry.name) === true;
+    const isWithdrawn = this.#cache.get(id)?.issuers.includes(entry.name) === true;
     const isCertain = (await keys.askFor(id)) || isWithdrawn;
-    if (check !== keys.check) flaw = await this.#check(token, (check = keys.check));
-    const isInDoubt = check === undefined || (flaw?.isKeyUnknown === true && !isCertain);
-    return { ...issuer, check, flaw: isInDoubt ? "doubt" : flaw };
+    if (check !== keys.check) problem = await this.#check(token, (check = keys.check));
+    const isInDoubt = check === undefined || (problem?.isKeyUnknown === true && !isCertain);
+    return { ...issuer, check, flaw: isInDoubt ? "doubt" : problem };
   }
 
   async #check(token: string, check: Check | undefined): Promise<TokenProblem | undefined> {
@@ -166,7 +172,7 @@ export class SignedTokens implements Verifier {
       issuers: signers.map(({ name }) => name),
       claims,
       subject: subject?.slice(0, subjectLengthMax),
-      // Not the token's own hash: anybody can write one signature in several ways.
+      // Don't hash the token itself, because anyone can encode its signature in several ways.
       owner: hashOf(JSON.stringify([iss, subject ?? claims])),
       expiresMs,
       narrowing: proglog === undefined ? undefined : narrowingOf(proglog),
@@ -192,7 +198,7 @@ function audienceOf({ audienceClaim, audience }: IssuerEntry): string {
   return JSON.stringify([audienceClaim, audience]);
 }
 
-/** The issuers whose `iss` and audience a token has. @throws ProglogError if it fits none. */
+/** The issuers that match a token's `iss` and audience. @throws ProglogError if none does. */
 function issuersFor(claims: Fields, all: readonly Issuer[]): readonly Issuer[] {
   const named = all.filter(({ entry }) => entry.issuer === claims["iss"]);
   const meant = named.filter(({ entry }) =>
@@ -207,7 +213,7 @@ function issuersFor(claims: Fields, all: readonly Issuer[]): readonly Issuer[] {
   );
 }
 
-/** A mistyped claim must never leave a token with all rights. @throws ProglogError */
+/** A mistyped claim must never leave a token with all permissions. @throws ProglogError */
 function narrowingOf(claim: unknown): Narrowing {
   const malformed = (what: string): ProglogError => refused(`needs ${what} in its "proglog" claim`);
   if (!isFields(claim)) throw malformed("an object");
@@ -227,6 +233,6 @@ function dateOf(ms: number): string {
   return new Date(ms).toISOString();
 }
 
-function refused(flaw: string): ProglogError {
-  return new ProglogError("unauthenticated", `The token ${flaw}.`);
+function refused(problem: string): ProglogError {
+  return new ProglogError("unauthenticated", `The token ${problem}.`);
 }

@@ -116,8 +116,8 @@ export function fromServiceError(
  * node has taken over a member's address. The request itself is fine, and may be sent again.
  */
 export function maskForeignCluster(error: ProglogError): ProglogError {
-  const isStranger = error.code === "wrong-cluster" && "callerClusterId" in error.fields;
-  if (!isStranger) return error;
+  const isForeign = error.code === "wrong-cluster" && "callerClusterId" in error.fields;
+  if (!isForeign) return error;
   return new ProglogError("unavailable", error.message, { fields: error.fields, cause: error });
 }
 
@@ -131,7 +131,7 @@ export function isRefusal(error: unknown): error is Refusal {
 
 /**
  * Converts the error to `unavailable` if another node has refused this node's call. This node makes
- * the call on behalf of a client. That client has the necessary right, so it must not see a
+ * the call on behalf of a client. That client has the necessary permission, so it must not see a
  * refusal. The error may go away by itself, for example while the nodes get a new access file.
  */
 export function withoutRefusal(error: ProglogError): ProglogError {

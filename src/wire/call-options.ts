@@ -1,5 +1,5 @@
 /**
- * The terms of a call to a node, and what happens at its time limit. They are the same for a unary
+ * The options of a call to a node, and the handling of its timeout. They are the same for a unary
  * call and for one on a shared stream.
  */
 import type { Limits } from "../common/api/operations.js";
@@ -7,15 +7,15 @@ import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 
 /** How often a call that is past its `timeoutMs` checks that waiting may still help. */
-const overtimeCheckMs = 100;
+const extensionCheckMs = 100;
 
 /** What a call tells the node in addition to its request. */
 export interface CallMetadata {
   /** The node must answer from its own state, without asking the leader. */
   readonly isLocal?: boolean | undefined;
   /**
-   * The call is made on behalf of a client that has the necessary right. If the node refuses this
-   * process's token, the error becomes `unavailable`.
+   * The call is made on behalf of a client that has the necessary permission. If the node refuses
+   * this process's token, the error becomes `unavailable`.
    */
   readonly isForwarded?: boolean | undefined;
   /** A node of any cluster may answer. */
@@ -47,7 +47,7 @@ export function withDeadlineExtension(
 ): Timer {
   let timer: Timer | undefined;
   const decide = (): void => {
-    const waitMs = Math.min(overtimeCheckMs, deadlineMs - clock.now());
+    const waitMs = Math.min(extensionCheckMs, deadlineMs - clock.now());
     if (waitMs > 0 && isOnItsWay()) timer = clock.setTimer(waitMs, decide);
     else expire();
   };

@@ -5,12 +5,12 @@
  * When a call is cancelled or reaches its deadline, its HTTP/2 stream is reset. A server ends the
  * whole connection after too many resets. Servers that use nghttp2, such as Node.js, allow a burst
  * of 1000 resets, and then 33 a second. Any call may end in a reset. So a connection gets a new
- * call only if it can afford a reset of every call under way.
+ * call only if it can afford a reset of every call in flight.
  *
- * A node judges a certificate once for each connection. So a connection on which the caller was
- * refused gets no new calls once it is a second old. The next one shows the renewed certificate.
+ * A node verifies a certificate once for each connection. So a connection on which the caller was
+ * refused gets no new calls once it is a second old. The next one presents the renewed certificate.
  *
- * Invariant: the number of calls under way on a connection plus the number of its resets is at most
+ * Invariant: the number of calls in flight on a connection plus the number of its resets is at most
  * `resetsMax`. A connection that has reached this limit is closed when its last call has ended.
  */
 import { status } from "@grpc/grpc-js";
@@ -32,7 +32,7 @@ const resetting: ReadonlySet<number> = new Set([
 const refusedCode: number = status.UNAUTHENTICATED;
 
 export interface Connection {
-  /** A limit of its own for the calls under way. */
+  /** A limit of its own for the calls in flight. */
   readonly capacity?: () => number;
   /** Ends all calls and destroys the connection. Resolves when its sockets are closed. */
   drop(): Promise<void>;
@@ -43,23 +43,23 @@ export interface PooledCall {
   on(event: "status", listener: (status: { readonly code: number }) => void): unknown;
 }
 
-interface Use<Held> {
-  readonly connection: Held;
+interface Use<Pooled> {
+  readonly connection: Pooled;
   readonly sinceMs: number;
   callsInFlight: number;
   resets: number;
   isRefused: boolean;
 }
 
-export class ConnectionPool<Held extends Connection> {
-  readonly #connect: () => Held;
+export class ConnectionPool<Pooled extends Connection> {
+  readonly #connect: () => Pooled;
   readonly #clock: Pick<Clock, "now">;
-  readonly #uses = new Set<Use<Held>>();
+  readonly #uses = new Set<Use<Pooled>>();
   readonly #dropped = new Set<Promise<void>>();
   #isClosed = false;
 
   /** @param connect Creates a connection, which needn't connect before its first call. */
-  constructor(connect: () => Held, clock: Pick<Clock, "now">) {
+  constructor(connect: () => Pooled, clock: Pick<Clock, "now">) {
     this.#clock = clock;
     this.#connect = connect;
   }
@@ -69,9 +69,9 @@ export class ConnectionPool<Held extends Connection> {
     return this.#uses.size;
   }
 
-  /** Starts a call on a connection that has room for it. */
-  start<Started extends PooledCall>(begin: (connection: Held) => Started): Started {
-    const use = this.#withRoom();
+  /** Starts a call on a connection that has capacity for it. */
+  start<Started extends PooledCall>(begin: (connection: Pooled) => Started): Started {
+    const use = this.#withCapacity();
     const call = begin(use.connection);
     use.callsInFlight += 1;
     call.on("status", ({ code }) => {
@@ -85,23 +85,23 @@ export class ConnectionPool<Held extends Connection> {
   }
 
   /**
-   * True if this idle connection isn't needed: it has no room for calls, or another connection has
-   * room.
+   * True if this idle connection isn't needed: it has no capacity for calls, or another connection
+   * has capacity.
    */
-  #isSpare(use: Use<Held>): boolean {
-    if (!this.#hasRoom(use)) return true;
-    return [...this.#uses].some((other) => other !== use && this.#hasRoom(other));
+  #isSpare(use: Use<Pooled>): boolean {
+    if (!this.#hasCapacity(use)) return true;
+    return [...this.#uses].some((other) => other !== use && this.#hasCapacity(other));
   }
 
-  #hasRoom({ connection, callsInFlight, resets, isRefused, sinceMs }: Use<Held>): boolean {
+  #hasCapacity({ connection, callsInFlight, resets, isRefused, sinceMs }: Use<Pooled>): boolean {
     if (callsInFlight >= (connection.capacity?.() ?? Infinity)) return false;
     if (isRefused && this.#clock.now() - sinceMs >= refusedMsMax) return false;
     return callsInFlight + resets < resetsMax;
   }
 
-  #withRoom(): Use<Held> {
+  #withCapacity(): Use<Pooled> {
     for (const use of this.#uses) {
-      if (this.#hasRoom(use)) return use;
+      if (this.#hasCapacity(use)) return use;
       if (use.callsInFlight === 0) this.#drop(use);
     }
     const fresh = { sinceMs: this.#clock.now(), callsInFlight: 0, resets: 0, isRefused: false };
@@ -110,7 +110,7 @@ export class ConnectionPool<Held extends Connection> {
     return use;
   }
 
-  #drop(use: Use<Held>): void {
+  #drop(use: Use<Pooled>): void {
     if (!this.#uses.delete(use)) return;
     const dropped = use.connection.drop().finally(() => this.#dropped.delete(dropped));
     this.#dropped.add(dropped);

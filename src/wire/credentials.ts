@@ -191,13 +191,16 @@ export function authorityOf(credentials: ChannelCredentials): ChannelOptions {
 /** Credentials that keep track of the sockets opened with them. */
 export class ManagedCredentials extends WrappedCredentials {
   readonly #sockets = new Set<Socket>();
-  readonly #beforeDial: ((held: ManagedCredentials) => Promise<void>) | undefined;
+  readonly #beforeDial: ((credentials: ManagedCredentials) => Promise<void>) | undefined;
   #isReleased = false;
   /** Called for each socket that grpc-js has connected. A TLS handshake isn't speaking yet. */
   onConnect: ((socket: Socket, hasSpoken: () => boolean) => void) | undefined;
 
   /** @param beforeDial Awaited before each connection. If it rejects, no connection is made. */
-  constructor(inner: ChannelCredentials, beforeDial?: (held: ManagedCredentials) => Promise<void>) {
+  constructor(
+    inner: ChannelCredentials,
+    beforeDial?: (credentials: ManagedCredentials) => Promise<void>,
+  ) {
     super(inner);
     this.#beforeDial = beforeDial;
   }

@@ -43,7 +43,7 @@ export interface ChannelLimits {
   /** The largest message to send or receive, in bytes. The default is 8 MiB. */
   readonly messageBytesMax?: number | undefined;
   /**
-   * Interval of keepalive pings on a connection with calls under way. The default is 5 s. The node
+   * Interval of keepalive pings on a connection with calls in flight. The default is 5 s. The node
    * must then show life within this interval or within 2 s, whichever is longer.
    */
   readonly keepAliveMs?: number | undefined;
@@ -137,11 +137,11 @@ export function openManagedChannel(
   },
 ): ManagedChannel {
   const { clock, dialClock, peer = { streamsMax: Infinity } } = limits;
-  const held = new ManagedCredentials(
+  const managed = new ManagedCredentials(
     credentials,
     dialClock === undefined ? undefined : async (opening) => tryDial(address, dialClock, opening),
   );
-  const client = new Client(dialTarget(address), held, {
+  const client = new Client(dialTarget(address), managed, {
     ...channelOptions(limits),
     ...authorityOf(credentials),
   });
@@ -152,7 +152,7 @@ export function openManagedChannel(
     return streamInterceptorOf(transport, peer);
   });
   let silentCount = 0;
-  held.onConnect = (socket, hasSpoken) => {
+  managed.onConnect = (socket, hasSpoken) => {
     findTransport(client);
     if (limits.greetingMs === undefined) return;
     const timer = clock.setTimer(limits.greetingMs * 2 ** Math.min(silentCount, 4), () => {
@@ -169,7 +169,7 @@ export function openManagedChannel(
     receivedBytes: () => watch?.receivedBytes ?? 0,
     drop: async () => {
       client.close();
-      await held.release();
+      await managed.release();
     },
   };
 }
@@ -190,14 +190,14 @@ function watchTransport(transport: Transport, clock: Clock, limits: ChannelLimit
 }
 
 /** Connects to the address and disconnects again. Rejects if that fails or takes too long. */
-async function tryDial(address: Address, clock: Clock, held: ManagedCredentials): Promise<void> {
-  if (held.isReleased) throw new Error("The channel was closed.");
+async function tryDial(address: Address, clock: Clock, managed: ManagedCredentials): Promise<void> {
+  if (managed.isReleased) throw new Error("The channel was closed.");
   await new Promise<void>((resolve, reject) => {
     const socket = connect(address);
     const timer = clock.setTimer(dialMsMax, () => {
       socket.destroy(new Error(`${address.host} doesn't accept connections`));
     });
-    held.hold(socket);
+    managed.hold(socket);
     socket.once("connect", () => {
       resolve();
       socket.destroy();

@@ -1,6 +1,6 @@
 /**
- * Reads and writes the messages with one record, if the record may have thousands of headers. The
- * generated codec takes a third of a second for the most that a record can have.
+ * A faster codec for single-record messages whose record may have thousands of headers. The
+ * generated codec takes a third of a second for the maximum number of headers.
  */
 import { eachHeader, headerCountMax, recordWork } from "../common/record.js";
 import { ConsumeResponse, ProduceRequest, Record as WireRecord } from "../gen/log/v1/log.js";

@@ -2,8 +2,8 @@
  * The connections to one node, and the unary calls over them. Programs, gateways and other nodes
  * all use this code.
  *
- * Every call ends: with an answer, with a ProglogError, at its time limit, or when its signal
- * aborts. All calls share one connection, unless many calls are under way or were cancelled
+ * Every call ends: with an answer, with a ProglogError, at its timeout, or when its signal aborts.
+ * All calls share one connection, unless many calls are in flight or were cancelled
  * (connection-pool.ts). Frequent operations also share a stream (shared-calls.ts).
  */
 import { Metadata } from "@grpc/grpc-js";
@@ -104,21 +104,21 @@ export class NodeConnection {
     });
   }
 
-  #metadata(marks: CallMetadata = {}): Metadata {
+  #metadata(flags: CallMetadata = {}): Metadata {
     const metadata = new Metadata();
-    if (marks.isLocal === true) metadata.set(localKey, "1");
-    if (marks.isForwarded === true) metadata.set(forwardedKey, "1");
-    const clusterId = marks.isForAnybody === true ? null : (this.#parts.clusterId?.() ?? null);
+    if (flags.isLocal === true) metadata.set(localKey, "1");
+    if (flags.isForwarded === true) metadata.set(forwardedKey, "1");
+    const clusterId = flags.isForAnybody === true ? null : (this.#parts.clusterId?.() ?? null);
     if (clusterId !== null) metadata.set(clusterIdKey, clusterId);
     return metadata;
   }
 
-  /** Starts a stream on a connection that has room for it. */
+  /** Starts a stream on a connection that has capacity for it. */
   start<Call extends PooledCall>(
     begin: (client: Client, metadata: Metadata, channel: ManagedChannel) => Call,
-    marks?: CallMetadata,
+    flags?: CallMetadata,
   ): Call {
-    return this.#calls.start((channel) => begin(channel.client, this.#metadata(marks), channel));
+    return this.#calls.start((channel) => begin(channel.client, this.#metadata(flags), channel));
   }
 
   /** Runs an operation at the node. @throws ProglogError; the signal's reason. */
@@ -131,7 +131,7 @@ export class NodeConnection {
     const { kind } = operations[name];
     const { timeoutMs, deadlineMs, signal, isForwarded, isForAnybody, onSent } = given;
     const traceparent = given.traceparent ?? this.#parts.traceparent?.();
-    const terms = {
+    const options = {
       kind,
       timeoutMs,
       deadlineMs,
@@ -146,8 +146,8 @@ export class NodeConnection {
       const method = { path, requestSerialize: same, responseDeserialize: decodeAnswer };
       return (await this.ask(method, message, { isLocal: isLocal(request), ...one }))();
     };
-    if (given.isCopy === true) return unary(terms);
-    return this.#shared.call({ name, request, message }, terms, unary);
+    if (given.isCopy === true) return unary(options);
+    return this.#shared.call({ name, request, message }, options, unary);
   }
 
   /** Like `ask`, for a read that a gateway sends on the shared stream. */
@@ -159,9 +159,9 @@ export class NodeConnection {
     const { path, requestSerialize, responseDeserialize: decode } = method;
     const { timeoutMs, deadlineMs, signal, onSent } = given;
     const traceparent = given.traceparent ?? this.#parts.traceparent?.();
-    const terms = { kind: "read", timeoutMs, deadlineMs, signal, traceparent, onSent } as const;
+    const options = { kind: "read", timeoutMs, deadlineMs, signal, traceparent, onSent } as const;
     const message = requestSerialize(request);
-    return this.#shared.read({ path, message, decode }, terms, async (one) =>
+    return this.#shared.read({ path, message, decode }, options, async (one) =>
       this.ask({ path, requestSerialize: same, responseDeserialize: decode }, message, one),
     );
   }
@@ -170,15 +170,15 @@ export class NodeConnection {
   async ask<Request, Response>(
     { path, requestSerialize, responseDeserialize }: UnaryMethod<Request, Response>,
     request: Request,
-    terms: RpcCallOptions,
+    options: RpcCallOptions,
   ): Promise<Response> {
-    const { timeoutMs, signal } = terms;
+    const { timeoutMs, signal } = options;
     const { clock } = this.#parts;
     signal?.throwIfAborted();
-    const metadata = this.#metadata(terms);
-    setTrace(metadata, terms.traceparent ?? this.#parts.traceparent?.());
+    const metadata = this.#metadata(options);
+    setTrace(metadata, options.traceparent ?? this.#parts.traceparent?.());
     let forget: (() => void) | undefined;
-    let overtime: Timer | undefined;
+    let extension: Timer | undefined;
     const answer = new Promise<Response>((resolve, reject) => {
       const deadline = clock.wallNow() + timeoutMs;
       const call = this.#calls.start(({ client }) => {
@@ -187,17 +187,17 @@ export class NodeConnection {
           ...([metadata, { deadline }] as const),
           (error: ServiceError | null, response?: Response) => {
             if (error === null && response !== undefined) resolve(response);
-            else reject(this.#failure(error, terms));
+            else reject(this.#failure(error, options));
           },
         );
         onDeadline(started, (expire) => {
-          overtime = withDeadlineExtension(
+          extension = withDeadlineExtension(
             { clock, isOnItsWay: watchLate(started, clock) },
-            terms,
+            options,
             expire,
           );
         });
-        terms.onSent?.(() => watchLate(started, clock));
+        options.onSent?.(() => watchLate(started, clock));
         return started;
       });
       const abort = (): void => {
@@ -207,18 +207,18 @@ export class NodeConnection {
       forget = signal && onAbort(signal, abort);
     });
     return answer.finally(() => {
-      overtime?.cancel();
+      extension?.cancel();
       forget?.();
     });
   }
 
-  #failure(thrown: ServiceError | null, terms: RpcCallOptions): ProglogError {
-    const error = fromServiceError(thrown, terms.kind, this.address);
+  #failure(thrown: ServiceError | null, options: RpcCallOptions): ProglogError {
+    const error = fromServiceError(thrown, options.kind, this.address);
     if (thrown !== null && isTimeout(thrown)) {
-      const { message } = lateError(this.address, terms);
+      const { message } = lateError(this.address, options);
       return new ProglogError(error.code, message, { outcome: error.outcome });
     }
-    return terms.isForwarded === true ? withoutRefusal(error) : error;
+    return options.isForwarded === true ? withoutRefusal(error) : error;
   }
 
   /** Ends all calls and destroys the connections. Resolves when their sockets are closed. */

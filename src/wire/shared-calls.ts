@@ -36,7 +36,7 @@ interface Shareable<Answer> extends Encoded<Answer> {
 }
 
 /** Makes the same call without the stream. */
-type Unary<Answer> = (terms: RpcCallOptions) => Promise<Answer>;
+type Unary<Answer> = (options: RpcCallOptions) => Promise<Answer>;
 
 export interface SharedCallsParts {
   readonly isGateway?: boolean | undefined;
@@ -76,16 +76,16 @@ export class SharedCalls {
    */
   call<N extends Name>(
     { name, request, message }: OperationCall<N>,
-    terms: RpcCallOptions,
+    options: RpcCallOptions,
     unary: Unary<Out<N>>,
   ): Promise<Out<N>> {
     const { isFrequent, isGatewayRead } = operations[name];
     const { path, decodeAnswer } = bindings[name];
     const decode = (wire: Buffer): Out<N> => decodeAnswer(wire)();
-    if (isGatewayRead === true) return this.read({ path, message, decode }, terms, unary);
-    if (isFrequent !== true || subjectOf(name, request) !== undefined) return unary(terms);
+    if (isGatewayRead === true) return this.read({ path, message, decode }, options, unary);
+    if (isFrequent !== true || subjectOf(name, request) !== undefined) return unary(options);
     const isPatient = waitMsOf(name, request) > 0;
-    return this.#share({ path, message, decode, isPatient }, terms, unary);
+    return this.#share({ path, message, decode, isPatient }, options, unary);
   }
 
   /**
@@ -94,57 +94,57 @@ export class SharedCalls {
    */
   read<T>(
     { path, message, decode }: Encoded<T>,
-    terms: RpcCallOptions,
+    options: RpcCallOptions,
     unary: Unary<T>,
   ): Promise<T> {
-    if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(terms);
+    if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(options);
     // A node declines large records, and before 0.9.0 all reads. Each time, the stream ends.
     const onDeclined = (): void => this.#features.refused("sharedReads");
     // A large record is read again, so the unary call gets a whole try, up to the deadline.
     const wholeTry = async (): Promise<T> => {
-      const leftMs = (terms.deadlineMs ?? Infinity) - this.#parts.clock.now();
-      return unary({ ...terms, timeoutMs: Math.min(terms.timeoutMs, Math.max(1, leftMs)) });
+      const leftMs = (options.deadlineMs ?? Infinity) - this.#parts.clock.now();
+      return unary({ ...options, timeoutMs: Math.min(options.timeoutMs, Math.max(1, leftMs)) });
     };
-    return this.#share({ path, message, decode, onDeclined }, terms, wholeTry);
+    return this.#share({ path, message, decode, onDeclined }, options, wholeTry);
   }
 
   async #share<T>(
     { path, message, decode, isPatient = false, onDeclined }: Shareable<T>,
-    terms: RpcCallOptions,
+    options: RpcCallOptions,
     unary: Unary<T>,
   ): Promise<T> {
-    if (message.length > sharedMax.requestBytes) return unary(terms);
+    if (message.length > sharedMax.requestBytes) return unary(options);
     const { clock } = this.#parts;
-    const untilMs = clock.now() + terms.timeoutMs;
-    terms.signal?.throwIfAborted();
+    const untilMs = clock.now() + options.timeoutMs;
+    options.signal?.throwIfAborted();
     try {
       const stream = this.#find(isPatient);
-      const wire = stream && (await stream.ask(methodOf(path), message, terms));
+      const wire = stream && (await stream.ask(methodOf(path), message, options));
       if (stream !== undefined && wire === undefined) onDeclined?.();
       const answer =
         wire === undefined
           ? await unary(
-              stream ? { ...terms, timeoutMs: Math.max(1, untilMs - clock.now()) } : terms,
+              stream ? { ...options, timeoutMs: Math.max(1, untilMs - clock.now()) } : options,
             )
           : decode(wire);
       this.#answeredMs = clock.now();
-      this.#stream?.noteOvertaken(untilMs - terms.timeoutMs);
+      this.#stream?.noteOvertaken(untilMs - options.timeoutMs);
       return answer;
     } catch (error) {
       if (!(error instanceof ProglogError)) throw error;
       // This is the usual answer for a caller that polls the end of a log.
       if (error.code === "offset-out-of-range") this.#answeredMs = clock.now();
-      throw terms.isForwarded === true ? withoutRefusal(error) : error;
+      throw options.isForwarded === true ? withoutRefusal(error) : error;
     }
   }
 
   /**
    * Returns the stream for a call, or undefined if it should be a unary one.
    *
-   * @param isPatient True if the call may wait on purpose. It then waits for a new stream too, and
+   * @param mayWait True if the call may wait on purpose. It then waits for a new stream too, and
    *   keeps it open. So an idle worker has a stream when it gets a job.
    */
-  #find(isPatient: boolean): CallStream | undefined {
+  #find(mayWait: boolean): CallStream | undefined {
     const { clock, open, clusterId, tokenEpoch } = this.#parts;
     const nowMs = clock.now();
     this.#closeCount = nowMs - this.#answeredMs < streamIdleMs ? this.#closeCount + 1 : 1;
@@ -157,7 +157,7 @@ export class SharedCalls {
       this.#clusterId = clusterId();
       this.#tokenEpoch = tokenEpoch?.();
     }
-    return this.#stream.wasAccepted || isPatient ? this.#stream : undefined;
+    return this.#stream.wasAccepted || mayWait ? this.#stream : undefined;
   }
 
   #forget({ wasAccepted, wasRefused }: CallStream): void {

@@ -1,6 +1,6 @@
 /**
- * What the schemas say about the bucket, and about the records that stay only there.
- * All of these fields are optional, because a cluster without a bucket has none of them.
+ * The OpenAPI schema fields that describe the bucket and the records that are offloaded to it. All
+ * of these fields are optional, because a cluster without a bucket has none of them.
  */
 import { integer, objectOf, text } from "./description.js";
 

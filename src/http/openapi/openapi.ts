@@ -38,7 +38,7 @@ const problemHeaders: Readonly<Record<number, object>> = {
  * too many other requests.
  */
 const alwaysPossible = ["invalid-request", "overloaded", "internal"] as const;
-/** Errors of routes that need a right, on nodes with an access file or TLS. */
+/** Errors of routes that need a permission, on nodes with an access file or TLS. */
 const refusals = ["unauthenticated", "permission-denied"] as const;
 
 type Responses = Record<string, Answer>;

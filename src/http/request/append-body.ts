@@ -107,10 +107,7 @@ const nothing = Buffer.alloc(0);
 /** The parser yields only after at least this much work, in the units of `WorkBudget`. */
 const stepWorkMin = 50;
 
-/**
- * An append's terms: the options that decide whether it's applied, and when it's answered. They are
- * unrelated to Raft's terms.
- */
+/** The options that decide whether an append is applied, and when it's answered. */
 type AppendOptions = Pick<
   AppendRequest,
   keyof Conditions | "producer" | "timeoutMs" | "writeConcern"
@@ -514,17 +511,17 @@ function concernOf(short: unknown, long: unknown): WriteConcern | undefined {
   return value;
 }
 
-/** Removes the terms that are undefined. */
+/** Removes the options that are undefined. */
 function termsOf(given: {
   readonly [Name in keyof AppendOptions]: AppendOptions[Name] | undefined;
 }): AppendOptions {
   const { producer, timeoutMs, writeConcern } = given;
-  const terms: { -readonly [Name in keyof AppendOptions]: AppendOptions[Name] } =
+  const options: { -readonly [Name in keyof AppendOptions]: AppendOptions[Name] } =
     conditionsIn(given) ?? {};
-  if (producer !== undefined) terms.producer = producer;
-  if (timeoutMs !== undefined) terms.timeoutMs = timeoutMs;
-  if (writeConcern !== undefined) terms.writeConcern = writeConcern;
-  return terms;
+  if (producer !== undefined) options.producer = producer;
+  if (timeoutMs !== undefined) options.timeoutMs = timeoutMs;
+  if (writeConcern !== undefined) options.writeConcern = writeConcern;
+  return options;
 }
 
 /**

@@ -1,8 +1,8 @@
 /**
  * Limits the number of appends in flight. Each holds a slot until it's answered.
  *
- * An append is "patient" if its write concern may need more copies than a commit does. It may wait
- * for a long time, so patient appends have separate slots, and can't starve other appends.
+ * An append waits for replication if its write concern may need more copies than a commit does. It
+ * may wait for a long time, so such appends have separate slots, and can't starve other appends.
  */
 import { ProglogError } from "../../common/errors.js";
 import { waitsForReplication } from "../../service/api.js";
@@ -11,13 +11,13 @@ import { Budget } from "./budget.js";
 
 export class AppendSlots {
   readonly #quick: Budget;
-  readonly #patient: Budget;
-  readonly #patientBytes: Budget;
+  readonly #replicationWaits: Budget;
+  readonly #replicationWaitBytes: Budget;
 
   constructor(limits: { readonly appendsMax: number; readonly bytesMax: number }) {
     this.#quick = new Budget(limits.appendsMax);
-    this.#patient = new Budget(limits.appendsMax);
-    this.#patientBytes = new Budget(limits.bytesMax);
+    this.#replicationWaits = new Budget(limits.appendsMax);
+    this.#replicationWaitBytes = new Budget(limits.bytesMax);
   }
 
   /**
@@ -26,19 +26,19 @@ export class AppendSlots {
    * @throws ProglogError `overloaded` if none is free.
    */
   take({ records, writeConcern }: AppendRequest): () => void {
-    const patient = waitsForReplication(writeConcern);
-    const slots = patient ? this.#patient : this.#quick;
-    // Other appends release their records at the commit. A patient append holds them until it's
-    // answered, so its bytes need their own limit.
-    const bytes = patient ? records.length : 0;
+    const mayWait = waitsForReplication(writeConcern);
+    const slots = mayWait ? this.#replicationWaits : this.#quick;
+    // Other appends release their records at the commit. One that waits for replication holds them
+    // until it's answered, so its bytes need their own limit.
+    const bytes = mayWait ? records.length : 0;
     if (!slots.take(1)) throw overloaded();
-    if (!this.#patientBytes.take(bytes)) {
+    if (!this.#replicationWaitBytes.take(bytes)) {
       slots.giveBack(1);
       throw overloaded();
     }
     return () => {
       slots.giveBack(1);
-      this.#patientBytes.giveBack(bytes);
+      this.#replicationWaitBytes.giveBack(bytes);
     };
   }
 }

@@ -70,8 +70,8 @@ function* parsePart(text: unknown, part: number, limits: Limits, used: Used): St
     const { expectedOffset, ifUnchanged } = jsonConditions(fields, undefined);
     const count = message === undefined && Array.isArray(messages) ? messages.length : 1;
     const records = count === 0 ? Buffer.alloc(0) : yield* recordsIn(fields, text.length, limits);
-    const terms = { logId: integerField("id", id, logId), expectedOffset, ifUnchanged };
-    return { log, records, count, ...terms };
+    const conditions = { logId: integerField("id", id, logId), expectedOffset, ifUnchanged };
+    return { log, records, count, ...conditions };
   } catch (error) {
     throw inPart(error, { part, log });
   }

@@ -1,6 +1,6 @@
 /**
- * Refuses the options of single jobs while a node would ignore them.
- * A server asks the leader until the answer is yes, and never again.
+ * Refuses per-job options until every node supports them, because an older node would ignore them.
+ * A server asks the leader until it confirms the support, and then caches that answer.
  */
 import { hasRules } from "../../common/api/job-options.js";
 import { unsent } from "../../common/api/older-servers.js";

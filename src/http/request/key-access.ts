@@ -1,6 +1,6 @@
 /**
- * What a caller with `keys` may read. It can learn offsets and times, but never another key, or the
- * value or headers of another key's record.
+ * Restricts the reads of a caller whose permission is limited to some `keys`. The caller can learn
+ * offsets and times, but never another key, or the value or headers of another key's record.
  */
 import { isStub } from "../../common/api/removal.js";
 import { ProglogError } from "../../common/errors.js";
@@ -27,7 +27,7 @@ const allowedNames: ReadonlySet<string> = new Set([
   "wait",
 ]);
 
-/** Readers by key ask for other offsets to check their place, so the audit trail omits this. */
+/** Readers by key ask for other offsets to check their position, so the audit trail omits this. */
 export class OtherKeyError extends ProglogError {
   constructor({ offset, timestampMs }: LogRecord) {
     const detail = `The record at offset ${offset} doesn't have one of the token's keys.`;
@@ -45,22 +45,22 @@ function hasKey(keys: readonly KeyRange[], text = ""): boolean {
 
 /** Checks a read before it starts. @throws ProglogError `permission-denied`, `invalid-request`. */
 export function checkOwnQuery(exchange: Exchange, isStream: boolean): void {
-  exchange.visit.check((pass) => checkQuery(pass, exchange.query, isStream));
+  exchange.visit.check((permissions) => checkQuery(permissions, exchange.query, isStream));
 }
 
 /** Checks a read of a key, or of a prefix. @throws ProglogError `permission-denied` */
 export function checkOwnRange(exchange: Exchange, wanted: KeyRange): void {
-  exchange.visit.check((pass) => {
-    const { keys } = pass;
+  exchange.visit.check((permissions) => {
+    const { keys } = permissions;
     if (keys === undefined) return;
     // A listing has no record without a key, so even its empty prefix can be covered.
     if (!(wanted.isPrefix ? hasRange(keys, wanted) : hasKey(keys, wanted.text)))
-      throw pass.lack("read");
+      throw permissions.lack("read");
   });
 }
 
-function checkQuery(pass: Permissions, query: string, isStream: boolean): void {
-  const { keys } = pass;
+function checkQuery(permissions: Permissions, query: string, isStream: boolean): void {
+  const { keys } = permissions;
   if (keys === undefined) return;
   const given = new Query(query, () => true);
   const isPlain = [...given.entries()].every(([name]) => allowedNames.has(name));
@@ -69,7 +69,7 @@ function checkQuery(pass: Permissions, query: string, isStream: boolean): void {
   const isOne = !isStream && (given.text("offset") !== undefined || given.text("limit") === "1");
   const isOwn =
     prefix === undefined ? hasKey(keys, key) : key === undefined && hasPrefix(keys, prefix);
-  if (!isPlain || !((key ?? prefix) === undefined ? isOne : isOwn)) throw pass.lack("read");
+  if (!isPlain || !((key ?? prefix) === undefined ? isOne : isOwn)) throw permissions.lack("read");
 }
 
 /** @throws OtherKeyError */

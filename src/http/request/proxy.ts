@@ -1,7 +1,7 @@
 /**
  * Recognizes requests that come through a proxy.
  *
- * Anybody can claim that, so it must never give a right.
+ * Any client can forge the headers that show this, so they must never grant a permission.
  */
 import type { IncomingHttpHeaders } from "node:http";
 

@@ -95,15 +95,15 @@ export class Query {
 
   from(): RangeStart {
     const text = this.#values.get("from");
-    return text === undefined ? { kind: "earliest" } : parsePlace(text, "from");
+    return text === undefined ? { kind: "earliest" } : parseBound(text, "from");
   }
 
-  /** The place before which a range ends. */
+  /** The exclusive end of a range. */
   to(): RangeStart | undefined {
     const text = this.#values.get("to");
     if (text === undefined) return undefined;
     if (this.#values.has("last")) throw invalid('Give either "to" or "last", not both.', "last");
-    return parsePlace(text, "to");
+    return parseBound(text, "to");
   }
 }
 
@@ -140,7 +140,7 @@ export function parseInteger(text: string, name: string, range: IntegerRange): n
   return value;
 }
 
-function parsePlace(text: string, name: string): RangeStart {
+function parseBound(text: string, name: string): RangeStart {
   if (text === "earliest" || text === "latest") return { kind: text };
   if (/^\d+$/.test(text)) {
     return { kind: "offset", offset: parseInteger(text, name, integer) };

@@ -69,16 +69,16 @@ export function checkAccess(
     if (route.isProbe !== true) host.access.admit(caller);
     return undefined;
   }
-  const checkPass = (pass: Permissions): void => {
-    if (host.access?.rules.isEnforced === true || pass === visit.pass.trial)
-      checkQueryToken(route, exchange, pass);
-    const scope = pass.scopeOf(needs);
-    if (aboutAllLogs.includes(operation)) pass.refuseNarrowed();
+  const checkPermissions = (permissions: Permissions): void => {
+    if (host.access?.rules.isEnforced === true || permissions === visit.pass.trial)
+      checkQueryToken(route, exchange, permissions);
+    const scope = permissions.scopeOf(needs);
+    if (aboutAllLogs.includes(operation)) permissions.refuseNarrowed();
     if (log !== undefined) scope.check(log);
     else if (route.log !== "given" && needs !== "read") scope.checkWhole();
   };
   const check = (): void => {
-    visit.check(checkPass);
+    visit.check(checkPermissions);
     visit.watch({ rights: [needs] });
   };
   const keyedLog = route.readsRecords === true || openToKeys.includes(operation) ? log : undefined;
@@ -98,9 +98,9 @@ function tokenOf({ request, queryTokens, isIngest }: Exchange): string | undefin
 function checkQueryToken(
   route: GuardedRoute,
   { queryTokens, host }: Exchange,
-  pass: Permissions,
+  permissions: Permissions,
 ): void {
-  const { signed, refusal } = pass;
+  const { signed, refusal } = permissions;
   if (queryTokens.length === 0 || refusal !== undefined) return;
   const leftMs = (signed?.expiresMs ?? Infinity) - host.clock.wallNow();
   if (route.readsRecords === true && leftMs <= queryTokenMsMax) return;

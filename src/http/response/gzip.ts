@@ -1,5 +1,5 @@
 /**
- * Compresses a page for a caller that accepts gzip, if that pays.
+ * Compresses a page for a caller that accepts gzip, if that is worth the cost.
  *
  * Invariants: the work is done outside of the event loop, and is limited for the whole process. A
  * page that can't be compressed is sent as it is.
@@ -33,8 +33,8 @@ const loopbackPattern = /^(?:(?:::ffff:)?127\.|::1$)/;
 export function shouldCompress({ headers, socket }: IncomingMessage): boolean {
   const accepted = headers["accept-encoding"];
   if (accepted === undefined) return false;
-  const wish = gzipPreference(accepted);
-  if (wish !== "accepted") return wish === "wanted";
+  const preference = gzipPreference(accepted);
+  if (preference !== "accepted") return preference === "wanted";
   const isLocal = loopbackPattern.test(socket.remoteAddress ?? "");
   return !isLocal || isFromProxy(headers);
 }
@@ -45,7 +45,7 @@ export async function compressed(page: Buffer, signal: AbortSignal): Promise<Buf
     const packed = await threads.run(signal, async () => compress(page, options));
     return packed.length <= page.length * sizeShareMax ? packed : undefined;
   } catch {
-    // The line is full, or the caller has gone. The plain page is right in both cases.
+    // The queue is full, or the caller has gone. The plain page is right in both cases.
     return undefined;
   }
 }

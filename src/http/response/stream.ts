@@ -65,7 +65,7 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   const plan = planOf(exchange, type);
   const start = plan.isEventSource ? undefined : await plan.find();
   const kind = kindOfRead(plan.request.follow, plan.request.match);
-  const refusal = takePlace(exchange, kind);
+  const refusal = takePermit(exchange, kind);
   if (refusal !== undefined) {
     if (!plan.isEventSource) throw refusal;
     sendProblem(exchange, refusal);
@@ -104,8 +104,8 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   }
 }
 
-/** Takes a place for the stream. @returns The error for the caller, if it gets none. */
-function takePlace({ host, visit }: Exchange, kind: StreamKind): ProglogError | undefined {
+/** Takes a permit for the stream. @returns The error for the caller, if it gets none. */
+function takePermit({ host, visit }: Exchange, kind: StreamKind): ProglogError | undefined {
   const { streamsMax } = host.options;
   if (host.isClosing()) return stopping();
   return (
@@ -173,7 +173,7 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
   };
 }
 
-/** The offset after an event's id. The id -1 stands for the place before offset 0. */
+/** The offset after an event's id. The id -1 stands for the position before offset 0. */
 function startAfter(lastEventId: string): RangeStart {
   if (lastEventId === "-1") return { kind: "offset", offset: 0 };
   const range = { minimum: 0, maximum: integer.maximum - 1 };

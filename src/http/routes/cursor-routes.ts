@@ -1,5 +1,5 @@
 /**
- * /logs/{name}/cursors: cursors, and claims on them. A cursor is a named place in a log. Readers
+ * /logs/{name}/cursors: cursors, and claims on them. A cursor is a named position in a log. Readers
  * move it forward.
  */
 import { claimLeaseMs } from "../../common/api/log-description.js";

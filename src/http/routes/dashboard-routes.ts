@@ -1,5 +1,5 @@
 /**
- * The dashboard: a page that every node serves, its files, and the rights of its user.
+ * The dashboard: a page that every node serves, its files, and the permissions of its user.
  *
  * The page must never reach anything except its own node, or run a script from elsewhere: anyone
  * may have written the records and names that it shows. The files don't change while the node runs.

@@ -1,5 +1,5 @@
 /**
- * Repeats the append of an ingest request (ingest-request.ts) during an election, because its
+ * Retries the append of an ingest request (ingest-request.ts) during an election, because its
  * sender may never retry. Also recognizes a sender's own redelivery (ADR-0114).
  *
  * Invariants: an append that may have been applied is repeated only if it has a producer or an

@@ -1,6 +1,7 @@
 /**
  * Builds the route of an operation from its description. The schemas in /openapi.json are the ones
- * that requests are checked against, and the right comes from the table of operations.
+ * that requests are checked against, and the required permission comes from the table of
+ * operations.
  *
  * A web page from another origin must never make a change through its visitor's browser.
  */
@@ -77,7 +78,7 @@ interface JsonRoute<Fields extends Schemas, Required, P extends Parameter> exten
   Route,
   "method" | "path" | "operationId" | "summary" | "description" | "responses" | "problems"
 > {
-  /** Decides which right the caller needs, and whether the route makes a change. */
+  /** Decides which permission the caller needs, and whether the route makes a change. */
   readonly operation: Name;
   readonly parameters?: readonly P[];
   /** The fields of the body. If none of them is required, the body may be empty. */

@@ -154,6 +154,6 @@ function fieldsOf({ query }: Exchange, body: Buffer): Readonly<Record<string, un
 function outcomeJson(outcome: AppendOutcome): string {
   if (outcome.type !== "applied") return `{"outcome":"${outcome.type}"}`;
   const { offset, count, timestampMs } = outcome;
-  const place = `"offset":${String(offset)},"count":${String(count)}`;
-  return `{"outcome":"applied",${place},"timestamp":"${timestampText(timestampMs)}"}`;
+  const position = `"offset":${String(offset)},"count":${String(count)}`;
+  return `{"outcome":"applied",${position},"timestamp":"${timestampText(timestampMs)}"}`;
 }

@@ -271,12 +271,12 @@ function listRoute(state: keyof typeof states): Route {
 /** @param verb Ends the path if it runs jobs. */
 function changeRoute(state: keyof typeof states | "any", verb: "retry" | "run" | "drop"): Route {
   const action = verb === "drop" ? verb : "run";
-  const place = `${path}/${state === "any" ? "jobs" : state}`;
+  const jobsPath = `${path}/${state === "any" ? "jobs" : state}`;
   const which = state === "any" ? "unfinished" : state;
   const { parameters, body } = selecting(state);
   return jsonRoute({
     method: action === "run" ? "POST" : "DELETE",
-    path: action === "run" ? `${place}/${verb}` : place,
+    path: action === "run" ? `${jobsPath}/${verb}` : jobsPath,
     operation: "changeJobs",
     operationId: `${verb}${state === "any" ? "" : states[state].title}Jobs`,
     summary: `${action === "run" ? "Run" : "Drop"} all ${which} jobs, or the selected ones`,

@@ -316,9 +316,9 @@ function* pageJson(page: ListPage | SearchPage, keysMayBeMissing: boolean): Step
       text = "";
     }
   }
-  const places = `"startOffset":${String(page.startOffset)},"endOffset":${String(page.endOffset)}`;
+  const bounds = `"startOffset":${String(page.startOffset)},"endOffset":${String(page.endOffset)}`;
   const doubt = keysMayBeMissing ? ',"keysMayBeMissing":true' : "";
-  const end = `${text}],${places},"next":${String(next)}${searchJson(page, next)}${doubt}}`;
+  const end = `${text}],${bounds},"next":${String(next)}${searchJson(page, next)}${doubt}}`;
   return yield* joinInSteps([...parts, Buffer.from(end)]);
 }
 

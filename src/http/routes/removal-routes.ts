@@ -184,7 +184,7 @@ async function compactLog(exchange: Exchange, request: CompactRequest): Promise<
   return pass;
 }
 
-/** Repeats a call that is safe to repeat, while its errors may pass. */
+/** Retries an idempotent call after transient errors. */
 async function despiteElections<T>(exchange: Exchange, call: () => Promise<T>): Promise<T> {
   for (let retries = 0; ; retries += 1) {
     exchange.signal.throwIfAborted();

@@ -1,6 +1,6 @@
 /**
- * /ticket, and the parameter with which a change says that it must not undo a later one
- * (service/tickets.ts).
+ * /ticket, which issues tickets, and the parameter that passes one with a change. A ticket keeps a
+ * delayed request from undoing a later change (service/tickets.ts).
  */
 import { integer, json, objectOf, query, text } from "../openapi/description.js";
 import { jsonRoute } from "./json-route.js";

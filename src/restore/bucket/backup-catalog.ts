@@ -1,6 +1,7 @@
 /**
- * Finds the clusters in a bucket, makes the plan of a cluster's backup (restore-plan.ts), and opens
- * a base. `restore`, `bucket list` and `bucket check` all start here.
+ * Finds the clusters in a bucket, lists the bases (snapshots) and the journal of a cluster's
+ * backup, plans a restore from them (restore-plan.ts), and opens a base. `restore`, `bucket list`
+ * and `bucket check` all start here.
  */
 import { parseJson } from "../../common/text/parse-json.js";
 import { checkpointIn } from "../../service/logs/cluster-backups.js";
@@ -22,7 +23,7 @@ import { historyPrefixOf } from "./lineage.js";
 import type { HistoryPrefix } from "./lineage.js";
 import { prefetch } from "./prefetch.js";
 
-/** The backup can't give the state at the wanted time. The message says which time it can give. */
+/** The backup can't be restored to the requested time. The message says which time is possible. */
 export class UnreachableTime extends Error {
   override readonly name = "UnreachableTime";
 }
@@ -32,7 +33,7 @@ export interface Base extends BaseId {
   readonly atMs: number;
   readonly end: ClusterObject;
   readonly parts: readonly ClusterObject[];
-  /** The writers of the journal beside it. */
+  /** The leaders that have uploaded the cluster's journal. */
   readonly writers: Writers;
 }
 
@@ -44,15 +45,15 @@ interface BrokenBase extends BaseId {
 }
 
 export interface Catalog {
-  /** Oldest first. */
+  /** The complete bases, oldest first. */
   readonly whole: readonly Base[];
   readonly broken: readonly BrokenBase[];
-  /** Of the journal and the bases. */
+  /** The objects of the journal and the bases. */
   readonly inventory: Inventory;
   readonly plan: RestorePlan<Base>;
   /** Oldest first. */
   readonly forks: readonly Fork[];
-  /** What the newest of several bases knows. No restore leaves its history (ADR-0088). */
+  /** The history of the newest base, if there are several. Every restore follows it (ADR-0088). */
   readonly newest?: HistoryPrefix | undefined;
   /** Older bases of another history. They aren't in the other lists. */
   readonly foreign: readonly Base[];
@@ -101,7 +102,7 @@ export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<
     inventory.add(object);
     await search.add(object);
   }
-  // After the journal, because a cluster deletes a base before the entries that follow it.
+  // List the bases last, because a cluster deletes a base before the entries that follow it.
   const ends: (ClusterObject & BaseId)[] = [];
   for await (const object of calls.objectsOf(clusterId, "bases/")) {
     const id = basePartOf(object.name);
@@ -112,7 +113,7 @@ export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<
   const read = async (end: (typeof ends)[number]) =>
     ({ end, contents: await calls.contentsOf(end).catch(asDamage) }) as const;
   for await (const { end, contents } of prefetch(ends, read)) {
-    // A living cluster has deleted it since the listing.
+    // A running cluster has deleted it since the listing.
     if (contents instanceof MissingObject) continue;
     const id = { index: end.index, term: end.term, end, writers: search.writers };
     if (contents instanceof DamageError) {
@@ -126,7 +127,7 @@ export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<
     bases.push({ ...marker, ...id, parts });
   }
   const listed = planRestore(inventory, { bases }).starts.map(({ base }) => base);
-  const { unused, ...judged } = await judgeBases(calls, listed, search.forks);
+  const { unused, ...ancestry } = await findForeignBases(calls, listed, search.forks);
   const plan = planRestore(inventory, { bases: bases.filter((base) => !unused.includes(base)) });
   const broken = plan.brokenBases.map(({ base, missing }) => ({
     ...base,
@@ -134,17 +135,20 @@ export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<
   }));
   const whole = plan.starts.map(({ base }) => base);
   const forks = search.forks.filter(({ last }) => last >= (whole[0]?.index ?? 0));
-  return { whole, broken, inventory, plan, forks, ...judged };
+  return { whole, broken, inventory, plan, forks, ...ancestry };
 }
 
-/** Finds the bases that the newest one doesn't descend from. In a gap, no journal shows them. */
-async function judgeBases(
+/**
+ * Finds the bases that the newest one doesn't descend from. If they lie in a gap of the journal,
+ * the search for forks can't detect them.
+ */
+async function findForeignBases(
   calls: BucketCalls,
   bases: readonly Base[],
   forks: readonly Fork[],
 ): Promise<Pick<Catalog, "newest" | "foreign"> & { readonly unused: readonly Base[] }> {
-  const clear = bases.slice(1).filter(({ index }) => !isInFork(forks, index));
-  const state = await newestStateOf(calls, clear);
+  const unforked = bases.slice(1).filter(({ index }) => !isInFork(forks, index));
+  const state = await newestStateOf(calls, unforked);
   const [foreign, unused]: [Base[], Base[]] = [[], []];
   if (state === undefined) return { foreign, unused };
   const [newest, recorded] = [historyPrefixOf(state), state.bucket?.bases ?? []];
@@ -174,7 +178,7 @@ export async function newestStateOf(
 }
 
 export interface OpenBase {
-  /** It goes on with the bytes of the segments that have no object. */
+  /** The reader, positioned at the bytes of the segments that have no object of their own. */
   readonly backup: BackupReader;
   readonly checkpoint: Checkpoint;
 }

@@ -1,13 +1,13 @@
 /**
- * The calls that a command makes to a bucket. Each try has a time limit, and a call is repeated for
- * two minutes while its fault may pass by itself.
+ * The bucket client of the command-line tools. Each attempt has a timeout, and transient errors are
+ * retried for two minutes.
  *
  * A store may answer the read of a damaged object with an error, or reset the connection as Garage
  * does. So an object counts as damaged if its reads keep failing while other requests work.
  *
- * A refusal, a busy store or a timeout usually says nothing about the object. It's withheld only if
- * the retries are used up, and a small piece of it keeps failing between equally large reads of
- * other objects.
+ * A refusal, a busy store or a timeout usually says nothing about the object. The object counts as
+ * "withheld" by the store only if the retries are used up, and a small piece of it keeps failing
+ * between equally large reads of other objects.
  */
 import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
@@ -28,17 +28,20 @@ import { ObjectChecksum, wrongChecksum } from "../../storage/bucket/objects.js";
 import { DamageError, isDamage } from "../../storage/damage.js";
 
 const retry = { baseMs: 100, maxMs: 5000 };
-/** An object is damaged after this many such reads in a row, if they took this long. */
+/**
+ * An object counts as damaged after this many failed reads in a row, over at least this time, while
+ * other requests work.
+ */
 const unreadable = { countMin: 6, msMin: 5000 };
-/** An object is withheld after this many further reads of a piece. */
+/** An object counts as withheld after this many failed reads of one piece. */
 const withheld = { countMin: 4, pauseMs: 1000, pieceBytes: 64 * 1024 };
-/** Garage keeps objects up to this size with their names, and delivers them without its disks. */
+/** Garage stores objects up to this size inline with their metadata, not on its data disks. */
 const inlineBytesMax = 3072;
-const telling = { afterMs: 5000, everyMs: 60_000 };
+const waitNotice = { afterMs: 5000, everyMs: 60_000 };
 const listedMax = 3;
-/** A refusal makes the adapter load its credentials again, so it's repeated for this long. */
+/** A refusal makes the adapter load its credentials again, so the call is retried for this long. */
 const refusedMs = 3000;
-/** A call may be this slow. The bandwidth is shared by the calls that run at the same time. */
+/** The lowest throughput that timeouts allow for. Concurrent calls share the bandwidth. */
 const bytesPerMsMin = 64;
 /** `check` reads this much at a time. */
 export const checkedBytesMax = 8 * 1024 * 1024;
@@ -48,11 +51,11 @@ export interface BucketCallsParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly signal?: AbortSignal | undefined;
-  /** How long a call is repeated after its first failure. */
+  /** How long a call is retried after its first failure. */
   readonly patienceMs?: number | undefined;
-  /** The same until the bucket has answered once. A wrong endpoint never answers. */
+  /** Replaces `patienceMs` until the bucket has answered once. A wrong endpoint never answers. */
   readonly firstPatienceMs?: number | undefined;
-  /** Gets a sentence when calls have failed for a while, at most once a minute. */
+  /** Called with a message when calls have failed for a while, at most once a minute. */
   readonly onWait?: ((line: string) => void) | undefined;
   /** If given, a withheld object isn't damage, but a BucketError that ends with this advice. */
   readonly withheldAdvice?: string | undefined;
@@ -83,12 +86,12 @@ export function asDamage(error: unknown): DamageError {
 /** The methods throw a BucketError or the signal's reason, and reads also throw a DamageError. */
 export class BucketCalls {
   readonly #parts: BucketCallsParts;
-  #toldMs = -Infinity;
+  #lastNoticeMs = -Infinity;
   /** The objects that the store doesn't deliver, by key. */
   readonly #unreadable = new Map<string, DamageError>();
   /** The largest objects that listings have shown. */
   #listed: readonly ListedObject[] = [];
-  /** An object that the store has delivered. Small ones may be kept apart from the others. */
+  /** The largest object that was read. A store may keep small objects apart from the others. */
   #largest: ListedObject | undefined;
   #hasAnswered = false;
 
@@ -117,17 +120,20 @@ export class BucketCalls {
         failedMs = isOwn ? [...failedMs, clock.now()] : [];
         const isLong = clock.now() - (failedMs[0] ?? Infinity) >= unreadable.msMin;
         if (!isLong || failedMs.length < unreadable.countMin) throw error;
-        throw this.#giveUp(key, "the store can't deliver the object");
+        throw this.#markUnreadable(key, "the store can't deliver the object");
       }
     };
     const contents = await this.#call(range?.bytes ?? bytes, read).catch(async (error: unknown) => {
       if (!mayWithhold(error)) throw error;
-      const pieces = await this.#inPieces({ key, bytes }, range);
+      const pieces = await this.#readInPieces({ key, bytes }, range);
       if (pieces === "unclear") throw error;
       if (pieces !== "withheld") return pieces;
       const { withheldAdvice } = this.#parts;
       throw withheldAdvice === undefined
-        ? this.#giveUp(key, `the store delivers other objects, but not this one (${error.message})`)
+        ? this.#markUnreadable(
+            key,
+            `the store delivers other objects, but not this one (${error.message})`,
+          )
         : new BucketError(
             error.fault,
             `The store delivers other objects, but not ${key}. ${error.message} ${withheldAdvice}`,
@@ -137,30 +143,33 @@ export class BucketCalls {
     return contents;
   }
 
-  #giveUp(key: string, what: string): DamageError {
+  #markUnreadable(key: string, what: string): DamageError {
     const damage = new DamageError(key, 0, what);
     this.#unreadable.set(key, damage);
     return damage;
   }
 
-  /** A download may stop anywhere. Small reads find that place, and tell it from a thin link. */
-  async #inPieces(
+  /**
+   * Reads an object in small ranges. A download may stall at any position, and small reads
+   * distinguish such a stall from a slow link.
+   */
+  async #readInPieces(
     object: ListedObject,
     range: ByteRange = { position: 0, bytes: object.bytes },
   ): Promise<Buffer | "withheld" | "unclear"> {
-    const other = await this.#deliveredBeside(object);
+    const other = await this.#findOtherReadable(object);
     if (other === undefined) return "unclear";
     const end = Math.min(object.bytes, range.position + range.bytes);
     const pieces: Buffer[] = [];
     for (let [position, failedCount] = [range.position, 0]; position < end;) {
       const bytes = Math.min(withheld.pieceBytes, other.bytes, end - position);
-      const piece = await this.#once(object.key, { position, bytes });
+      const piece = await this.#readOnce(object.key, { position, bytes });
       if (!(piece instanceof BucketError)) {
         pieces.push(piece);
         [position, failedCount] = [position + bytes, 0];
         continue;
       }
-      if (!mayWithhold(piece) || !(await this.#delivers(other, bytes))) return "unclear";
+      if (!mayWithhold(piece) || !(await this.#canRead(other, bytes))) return "unclear";
       failedCount += 1;
       if (failedCount === withheld.countMin) return "withheld";
       await this.#pause(withheld.pauseMs);
@@ -168,21 +177,21 @@ export class BucketCalls {
     return Buffer.concat(pieces);
   }
 
-  /** A listing wouldn't do, because it needs another right. */
-  async #deliveredBeside({ key, bytes }: ListedObject): Promise<ListedObject | undefined> {
+  /** Finds another object that can be read. A listing is no test: it needs another permission. */
+  async #findOtherReadable({ key, bytes }: ListedObject): Promise<ListedObject | undefined> {
     const smallBytes = bytes > inlineBytesMax ? inlineBytesMax : 0;
     for (const other of [this.#largest, ...this.#listed]) {
       if (other === undefined || other.key === key || other.bytes <= smallBytes) continue;
-      if (await this.#delivers(other, withheld.pieceBytes)) return other;
+      if (await this.#canRead(other, withheld.pieceBytes)) return other;
     }
     return undefined;
   }
 
-  async #delivers({ key }: ListedObject, bytes: number): Promise<boolean> {
-    return !((await this.#once(key, { position: 0, bytes })) instanceof BucketError);
+  async #canRead({ key }: ListedObject, bytes: number): Promise<boolean> {
+    return !((await this.#readOnce(key, { position: 0, bytes })) instanceof BucketError);
   }
 
-  async #once(key: string, range: ByteRange): Promise<Buffer | BucketError> {
+  async #readOnce(key: string, range: ByteRange): Promise<Buffer | BucketError> {
     const { bucket } = this.#parts;
     try {
       return await this.#try(range.bytes, async (end) => bucket.get(key, range, end), true);
@@ -212,7 +221,7 @@ export class BucketCalls {
     }
   }
 
-  /** Reads an object of any size, and keeps nothing of it. @throws DamageError */
+  /** Verifies the checksum of an object of any size, in chunks. @throws DamageError */
   async check(object: ClusterObject): Promise<undefined> {
     const end = object.bytes - checksumBytes;
     const checksum = new ObjectChecksum(object.name);
@@ -243,14 +252,14 @@ export class BucketCalls {
     } while (page !== undefined);
   }
 
-  /** The objects of a cluster whose names start like this, by name. */
+  /** Lists the objects of a cluster whose names have this prefix, sorted by name. */
   async *objectsOf(clusterId: string, start = ""): AsyncGenerator<ClusterObject, void, undefined> {
     for await (const { key, bytes } of this.list({ prefix: `${clusterId}/${start}` })) {
       yield { key, bytes, name: key.slice(clusterId.length + 1) };
     }
   }
 
-  /** The signal doesn't end a try, because the copy would still appear, after any cleanup. */
+  /** The signal doesn't abort an attempt, because the copy could then appear after the cleanup. */
   async copy({ key, bytes }: ListedObject, to: string): Promise<void> {
     await this.#call(bytes, async (end) => this.#parts.bucket.copy(key, to, end), false);
   }
@@ -272,17 +281,17 @@ export class BucketCalls {
       } catch (error) {
         if (!(error instanceof BucketError)) throw error;
         failedMs ??= clock.now();
-        if (clock.now() - failedMs >= this.#patienceFor(error)) throw error;
-        if (clock.now() - startMs >= telling.afterMs) this.#tell(error);
+        if (clock.now() - failedMs >= this.#retryMsFor(error)) throw error;
+        if (clock.now() - startMs >= waitNotice.afterMs) this.#reportWait(error);
       }
       await this.#pause(backoffMs(random, attempt, retry));
     }
   }
 
-  #tell({ message }: BucketError): void {
+  #reportWait({ message }: BucketError): void {
     const { clock, onWait } = this.#parts;
-    if (clock.now() - this.#toldMs < telling.everyMs) return;
-    this.#toldMs = clock.now();
+    if (clock.now() - this.#lastNoticeMs < waitNotice.everyMs) return;
+    this.#lastNoticeMs = clock.now();
     onWait?.(`Waiting for the bucket. ${message}`);
   }
 
@@ -292,7 +301,7 @@ export class BucketCalls {
     await sleep(this.#parts.clock, ms, pause.signal).finally(() => pause.end());
   }
 
-  #patienceFor(error: BucketError): number {
+  #retryMsFor(error: BucketError): number {
     const { patienceMs = 120_000, firstPatienceMs = patienceMs } = this.#parts;
     if (error.fault === "unavailable") return this.#hasAnswered ? patienceMs : firstPatienceMs;
     if (error.fault !== "refused" || !this.#hasAnswered) return 0;

@@ -4,8 +4,8 @@
  * Invariant: if it finds no fault, a restore has every object that it needs to reach `lastIndex`.
  * Later uploads that were lost leave no trace, so only the caller can know of them (`toEntry`).
  *
- * The cluster may be alive, and delete or add objects meanwhile. So something counts as missing
- * only if a second look doesn't find it either, and the base that needs it is still there.
+ * The cluster may be running, and delete or add objects meanwhile. So something counts as missing
+ * only if a second check doesn't find it either, and the base that needs it is still there.
  */
 import type { Entry } from "../../raft/index.js";
 import type { CleaningChange } from "../../state-machine/cleaning-table.js";
@@ -40,10 +40,11 @@ import { downloadSegment, isStored } from "./segment-objects.js";
 /** The fault of a cluster that has neither a base nor a journal. */
 export const noBackup = "there is no backup, so the check can't tell whether segments are missing";
 
-const disowned = "its history differs from the newest base's, because a copy of a node has run";
+const foreignHistory =
+  "its history differs from the newest base's, because a copy of a node has run";
 
 export interface BucketFault {
-  /** Below the bucket's prefix. */
+  /** The object's key, relative to the bucket's prefix. */
   readonly key: string;
   readonly what: string;
 }
@@ -55,7 +56,10 @@ export interface BucketCheck {
   readonly faults: readonly BucketFault[];
   /** How often the journal started again after an outage. That isn't a fault. */
   readonly gapCount: number;
-  /** The last entry that follows the newest base without a hole, and the time by then. Or 0. */
+  /**
+   * The last entry that follows the newest base without a hole, and the latest time up to it. Both
+   * are 0 if no base can be read.
+   */
   readonly lastIndex: number;
   readonly lastMs: number;
 }
@@ -63,16 +67,16 @@ export interface BucketCheck {
 interface CheckOptions {
   /** An entry that the backup must reach. */
   readonly toEntry?: number | undefined;
-  /** Gets the bytes that were read so far. */
+  /** Called with the number of bytes that were read so far. */
   readonly onProgress?: (bytes: number) => void;
 }
 
 /** An object that a restore from a base reads or copies. */
-interface Need {
+interface NeededObject {
   /** The newest such base, which is the last to be deleted. */
   readonly base: Base;
   readonly stored: StoredSegment;
-  /** Only if the segment isn't evicted. Any good object of it will do then. */
+  /** Set only if the segment isn't evicted. A restore can then use any intact object of it. */
   readonly local?: StoredRef | undefined;
 }
 
@@ -91,19 +95,19 @@ class Checker {
   /** By key. */
   readonly #faults = new Map<string, string>();
   /** By name. */
-  readonly #needs = new Map<string, Need>();
-  /** The objects that the journal gives to segments, with the base before that entry. */
-  readonly #stored = new Map<string, Need>();
-  /** The objects that a base knows to have left their logs. */
+  readonly #needs = new Map<string, NeededObject>();
+  /** The segment uploads that the journal records, each with the last base before its entry. */
+  readonly #stored = new Map<string, NeededObject>();
+  /** The objects that a base lists as no longer part of any log. */
   readonly #retired = new Set<string>();
   /** The former clusters, in which a restore of the newest entry looks for segments too. */
   #sources: readonly string[] = [];
   /** For each base that can be read: the entry after which its journal began. */
   readonly #starts = new Map<number, number>();
-  /** The bases that the journal tells of. */
+  /** The bases that the journal records. */
   readonly #recorded: BaseId[] = [];
   #bases: readonly Base[] = [];
-  /** From the newest base that can be read. */
+  /** The history that starts at the newest readable base. */
   #lineage: Lineage | undefined;
   #newest: HistoryPrefix | undefined;
   #lastMs = 0;
@@ -118,7 +122,7 @@ class Checker {
     const { whole, newest, foreign } = await catalogOf(this.#calls, clusterId);
     [this.#bases, this.#newest] = [whole, newest];
     for (const { key } of foreign.flatMap(({ end, parts }) => [end, ...parts])) {
-      this.#faults.set(key, disowned);
+      this.#faults.set(key, foreignHistory);
     }
     for (const base of this.#bases) await this.#report(base, this.#noteBase(base));
     const segments = new Inventory();
@@ -134,11 +138,11 @@ class Checker {
     const wanted = Array.from(this.#needs.values(), ({ stored }) => stored);
     for (const { name } of planRestore(segments, { bases: [], segments: wanted }).missingSegments) {
       const need = this.#needs.get(name);
-      if (need !== undefined) await this.#report(need.base, this.#lookAgain(need));
+      if (need !== undefined) await this.#report(need.base, this.#recheckSegment(need));
     }
     const gapCount = await this.#checkChain();
-    const rival = this.#lineage && (await foreignMarkerOf(this.#calls, this.#lineage));
-    if (rival !== undefined) this.#faults.set(rival.key, foreignMarkerText(rival));
+    const marker = this.#lineage && (await foreignMarkerOf(this.#calls, this.#lineage));
+    if (marker !== undefined) this.#faults.set(marker.key, foreignMarkerText(marker));
     const lastIndex = this.#lineage?.index ?? 0;
     if (lastIndex < toEntry) {
       const what = `the backup reaches entry ${lastIndex}, not ${toEntry}`;
@@ -189,12 +193,14 @@ class Checker {
     return { object, result: await reading.catch(asDamage) };
   };
 
-  /** @returns What notes the object's bases and evictions. Call it in the order of the journal. */
+  /**
+   * @returns A function that records the object's bases and evictions. Call it in journal order.
+   */
   async #readJournal(object: JournalObject): Promise<() => void> {
     const entries = await entriesIn(this.#calls, object);
     return () => {
       if (this.#newest && hasForeignEntries(this.#newest, object, entries)) {
-        this.#faults.set(object.key, disowned);
+        this.#faults.set(object.key, foreignHistory);
         return;
       }
       for (const entry of entries) this.#noteEntry(entry);
@@ -230,7 +236,7 @@ class Checker {
   }
 
   /** Looks for a segment wherever a restore would. @throws DamageError */
-  async #lookAgain({ stored, local }: Need): Promise<void> {
+  async #recheckSegment({ stored, local }: NeededObject): Promise<void> {
     const owners = [this.#clusterId, ...this.#sources] as const;
     if (local !== undefined) {
       await downloadSegment(this.#calls, owners, local);
@@ -268,7 +274,7 @@ class Checker {
     this.#checkBases(catalog);
     let gapCount = 0;
     for (const { first, last, nextBase } of plan.holes) {
-      // A base that has come since the start of the check may follow a gap.
+      // A base that was written after the start of the check may follow a gap.
       if (nextBase && (this.#starts.get(nextBase.index) ?? Infinity) >= last) gapCount += 1;
       else {
         const what = `the entries ${first} to ${last} are missing`;

@@ -1,7 +1,7 @@
 /**
- * Says what a bucket has of a cluster: which times can be restored, and how large it all is.
+ * Summarizes a cluster's backup: which times can be restored, and how large the backup is.
  *
- * It goes by the names of the objects, and reads only a few of them. check-bucket.ts reads all.
+ * It relies on the objects' names, and reads only a few objects. check-bucket.ts reads them all.
  */
 import { parseJson } from "../../common/text/parse-json.js";
 import { entryOfMarker } from "../../storage/bucket/objects.js";
@@ -19,7 +19,7 @@ import type { Fork } from "./forks.js";
 import { entriesIn, stampOf } from "./journal-reader.js";
 import { segmentStemOf } from "./segment-objects.js";
 
-/** Every time in it can be restored. */
+/** A period in which every point in time can be restored. */
 export interface TimeSpan {
   readonly fromMs: number;
   readonly toMs: number;
@@ -35,7 +35,7 @@ export interface ClusterDescription {
   readonly fromClusterId: string | undefined;
   /** True if that cluster still has objects here. */
   readonly hasOriginal: boolean;
-  /** Only without a base: the clusters that have the same segments, as after a restore. */
+  /** Set only if there is no base: the clusters that have the same segments, as after a restore. */
   readonly sharesWith: readonly string[];
   /** The former clusters whose objects it hasn't all copied yet. */
   readonly needs: readonly string[];
@@ -100,7 +100,9 @@ export async function describeCluster(
   };
 }
 
-/** Without a base, only a marker shows what a cluster needs. */
+/**
+ * Reads a marker. Without a base, only a marker names the former clusters that are still needed.
+ */
 async function markerIn(
   calls: BucketCalls,
   object: ClusterObject | undefined,

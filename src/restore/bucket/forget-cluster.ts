@@ -11,14 +11,14 @@ export interface Forgotten {
   readonly bytes: number;
 }
 
-/** End markers go first, so that an interruption leaves no base that seems complete. */
+/** End markers are deleted first, so that an interruption leaves no base that seems complete. */
 export async function forgetCluster(
   calls: BucketCalls,
   clusterId: string,
   onProgress?: (bytes: number) => void,
 ): Promise<Forgotten> {
   let [count, bytes] = [0, 0];
-  const remove = async (start: string, isMeant: (name: string) => boolean): Promise<void> => {
+  const remove = async (start: string, matches: (name: string) => boolean): Promise<void> => {
     const waiting: ClusterObject[] = [];
     const flush = async (): Promise<void> => {
       await calls.remove(waiting.map(({ key }) => key));
@@ -27,7 +27,7 @@ export async function forgetCluster(
       onProgress?.(bytes);
     };
     for await (const object of calls.objectsOf(clusterId, start)) {
-      if (isMeant(object.name)) waiting.push(object);
+      if (matches(object.name)) waiting.push(object);
       if (waiting.length === removeCountMax) await flush();
     }
     if (waiting.length > 0) await flush();

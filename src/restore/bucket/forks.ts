@@ -1,8 +1,8 @@
 /**
- * Finds out whether two histories have written to a cluster's backup. That happens if a copy of a
- * data directory runs beside its original.
+ * Detects forks, where two diverging histories have written to one cluster's backup. That happens
+ * if a copy of a data directory runs beside its original.
  *
- * Both go on from the same entry, so their objects overlap and disagree. The objects of a single
+ * Both continue from the same entry, so their objects overlap and disagree. The objects of a single
  * history overlap only after a failed upload or an election, so comparing them costs little.
  */
 import type { Entry } from "../../raft/index.js";
@@ -24,7 +24,7 @@ import type { HistoryPrefix } from "./lineage.js";
 export interface Fork {
   readonly first: number;
   last: number;
-  /** Two objects that disagree about the first one. */
+  /** Two objects that disagree about the first of these entries. */
   readonly keys: readonly [string, string];
 }
 
@@ -42,7 +42,9 @@ export function isInFork(forks: readonly Fork[], index: number): boolean {
   return forks.some(({ first, last }) => first <= index && index <= last);
 }
 
-/** What each leader has uploaded of the journal, perhaps with gaps, by its id (writers.ts). */
+/**
+ * The journal range that each leader has uploaded, perhaps with gaps, by writer id (writers.ts).
+ */
 export type Writers = ReadonlyMap<string, JournalRange>;
 
 /** True if a base has another history than the journal. */
@@ -51,14 +53,14 @@ export async function isForeignBase(
   writers: Writers,
   base: Checkpoint,
 ): Promise<boolean> {
-  return (await lacksWriter(calls, writers, base)) || hasForeignSequel(calls, writers, base);
+  return (await lacksWriter(calls, writers, base)) || hasForeignNextEntry(calls, writers, base);
 }
 
 /**
  * True if the entry after a base follows another history. A base may be ahead of its own journal,
  * so that only the other history has uploaded that entry.
  */
-async function hasForeignSequel(
+async function hasForeignNextEntry(
   calls: BucketCalls,
   writers: Writers,
   base: Checkpoint,
@@ -95,35 +97,38 @@ async function lacksWriter(
   return false;
 }
 
-/** A marker of another history. A forked leader uploads nothing else, and may be the original. */
+/**
+ * A marker object from another history. A leader that has detected a fork uploads only markers, and
+ * it may belong to the original cluster.
+ */
 export type ForeignMarker = ClusterObject & BaseId;
 
 export function foreignMarkerText({ index }: ForeignMarker): string {
   return `a copy of a node has run, and the other history has reached entry ${index}`;
 }
 
-/** The furthest marker that can't be of this past, or of a leader that went on from it. */
+/** Finds the furthest marker that belongs neither to this history nor to a continuation of it. */
 export async function foreignMarkerOf(
   calls: BucketCalls,
-  past: HistoryPrefix,
+  history: HistoryPrefix,
 ): Promise<ForeignMarker | undefined> {
   const markers: ForeignMarker[] = [];
-  for await (const object of calls.objectsOf(past.clusterId, "markers/")) {
+  for await (const object of calls.objectsOf(history.clusterId, "markers/")) {
     const entry = entryOfMarker(object.name);
     if (entry !== undefined) markers.push({ ...object, ...entry });
   }
-  const own = markers.filter(({ name }) => originOf(name, past) === "own");
-  // The past may end before the entry that notes the writer of its last term.
-  const knownTerm = Math.max(past.term - 1, own.at(-1)?.term ?? 0);
+  const own = markers.filter(({ name }) => originOf(name, history) === "own");
+  // The history may end before the entry that records the writer of its last term.
+  const knownTerm = Math.max(history.term - 1, own.at(-1)?.term ?? 0);
   return markers.findLast(
     ({ name, index, term }) =>
-      originOf(name, past) === "foreign" && (index <= past.index || term <= knownTerm),
+      originOf(name, history) === "foreign" && (index <= history.index || term <= knownTerm),
   );
 }
 
 interface Compared {
   readonly object: JournalObject;
-  /** Once it's read. Empty if it's damaged. */
+  /** The fingerprints of the object's entries, once it's read. Empty if it's damaged. */
   prints?: readonly string[];
 }
 
@@ -161,29 +166,29 @@ export class ForkSearch {
     const { first, key } = later.object;
     const last = Math.min(earlier.object.last, later.object.last);
     const known = this.forks.at(-1);
-    // Histories that have parted never meet again, so this needs no read.
+    // Histories that have diverged never meet again, so this needs no read.
     if (known !== undefined && known.first <= first && first <= known.last + 1) {
       known.last = Math.max(known.last, last);
       return true;
     }
-    const ours = (await this.#printsOf(earlier)).slice(first - earlier.object.first);
-    const theirs = await this.#printsOf(later);
-    const at = ours.findIndex((print, nth) => print !== (theirs[nth] ?? print));
+    const ours = (await this.#fingerprintsOf(earlier)).slice(first - earlier.object.first);
+    const theirs = await this.#fingerprintsOf(later);
+    const at = ours.findIndex((fingerprint, nth) => fingerprint !== (theirs[nth] ?? fingerprint));
     if (at >= 0) this.forks.push({ first: first + at, last, keys: [earlier.object.key, key] });
     this.forks.sort((one, other) => one.first - other.first);
     return ours.length > 0;
   }
 
-  async #printsOf(compared: Compared): Promise<readonly string[]> {
+  async #fingerprintsOf(compared: Compared): Promise<readonly string[]> {
     if (compared.prints !== undefined) return compared.prints;
     const entries = await entriesIn(this.#calls, compared.object).catch(asDamage);
-    compared.prints = entries instanceof DamageError ? [] : entries.map(printOf);
+    compared.prints = entries instanceof DamageError ? [] : entries.map(fingerprintOf);
     return compared.prints;
   }
 }
 
-/** Other parts of a frame depend on the file that it was read from. */
-function printOf(entry: Entry): string {
+/** Identifies an entry. It omits the parts of a frame that depend on the file it was read from. */
+function fingerprintOf(entry: Entry): string {
   const { kind, timestampMs, bodyCrc } = readHeader(entry.data, 0) ?? {};
   const members = entry.kind === "configuration" ? entry.configuration : undefined;
   return JSON.stringify([entry.term, kind, timestampMs, bodyCrc, members]);

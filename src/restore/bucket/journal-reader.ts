@@ -22,7 +22,7 @@ export interface Hole {
   readonly kind: "hole";
   readonly first: number;
   readonly last: number;
-  /** Of an object that should have the first one. */
+  /** The damage of an object that should contain the first of these entries. */
   readonly damage?: DamageError | undefined;
 }
 
@@ -33,7 +33,7 @@ export type JournalPiece =
       readonly kind: "entries";
       readonly entries: readonly Entry[];
       readonly last: number;
-      /** Where they are from, and all entries there. */
+      /** The object that the entries come from, and all entries in it. */
       readonly object: JournalObject;
       readonly all: readonly Entry[];
     };
@@ -68,7 +68,7 @@ export function stampOf({ data }: Entry): number {
 /**
  * The journal from an entry on. The pieces follow each other without gaps or overlaps.
  *
- * @param isNeeded Is asked about each object, in their order, before that object is read.
+ * @param isNeeded Called for each object, in order, to decide whether to read it.
  */
 export async function* journalFromEntry(
   calls: BucketCalls,

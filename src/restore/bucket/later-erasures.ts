@@ -1,5 +1,5 @@
 /**
- * Repeats the erasures that came after the time of a restore, so that no erased key comes back.
+ * Reapplies the erasures that were made after the restore target, so that no erased key comes back.
  *
  * The journal has the tombstone of each erasure. If the journal has a hole, later bases list the
  * erasures in it. But only its tombstone has the key, and that is removed after a while. A base
@@ -55,7 +55,7 @@ export class LaterErasures {
   #count = 0;
   #hasSkipped: boolean;
 
-  /** Call this when the replay has reached its time. */
+  /** Call this when the replay has reached the restore target. */
   static async open(parts: LaterErasuresParts): Promise<LaterErasures> {
     return new LaterErasures(parts, await rangesToRead(parts));
   }
@@ -68,7 +68,7 @@ export class LaterErasures {
     this.#hasSkipped = parts.catalog.forks.some(({ last }) => last > this.#index);
   }
 
-  /** True if an object may have an erasure. Ask in the order of the journal. */
+  /** True if an object may have an erasure. Call it in journal order. */
   needs({ first, last }: Range): boolean {
     while ((this.#ranges.at(-1)?.last ?? Infinity) < first) this.#ranges.pop();
     return (this.#ranges.at(-1)?.first ?? 0) <= last;
@@ -92,8 +92,9 @@ export class LaterErasures {
     const last = whole.at(-1)?.index ?? 0;
     if (last > this.#index) this.#holes.push({ kind: "hole", first: this.#index + 1, last });
     for (const base of whole) {
-      // A later base may have what a damaged one lacks, and the result tells of the gap.
-      if (base.index >= (this.#holes[0]?.first ?? Infinity)) await this.#look(base).catch(asDamage);
+      // Skip a damaged base. A later one may list the same erasures, and `hasGap` is set anyway.
+      if (base.index >= (this.#holes[0]?.first ?? Infinity))
+        await this.#repeatFromBase(base).catch(asDamage);
     }
     const unknownCount = [...this.#inHoles.values()].filter((isRepeated) => !isRepeated).length;
     return {
@@ -121,7 +122,7 @@ export class LaterErasures {
     this.#count += 1;
   }
 
-  async #look(base: Base): Promise<void> {
+  async #repeatFromBase(base: Base): Promise<void> {
     const { calls, clusterId, replay } = this.#parts;
     const { backup, checkpoint } = await openBase(calls, base);
     const idOf = ({ log, offset }: ErasureRow): string => `${log} ${offset}`;

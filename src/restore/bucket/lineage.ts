@@ -3,7 +3,8 @@
  *
  * A copy goes through the same terms and indexes as its original, but a writer's id belongs to one
  * process. So two histories that share a writer, and have its term at an entry, are equal up to
- * that entry (Raft §5.3). Before format 5, no entry notes the writers, and only terms are compared.
+ * that entry (Raft §5.3). Before format 5, no entry records the writers, and only terms are
+ * compared.
  */
 import type { Entry } from "../../raft/index.js";
 import { historyOf, markOf, originOfMark, parentOf } from "../../storage/bucket/writers.js";
@@ -12,7 +13,7 @@ import type { Checkpoint, WriterRow } from "../../storage/checkpoint/checkpoint.
 import { bucketChangesIn } from "../replay.js";
 import type { JournalObject } from "./journal-reader.js";
 
-/** A history, as far as one of its entries. */
+/** A cluster's history up to and including one entry. */
 export interface HistoryPrefix extends History {
   readonly index: number;
   readonly term: number;
@@ -22,20 +23,23 @@ export function historyPrefixOf(state: Checkpoint): HistoryPrefix {
   return { ...historyOf(state), index: state.appliedIndex, term: state.appliedTerm };
 }
 
-/** True if an object has entries that this past lacks. That needs no second version of them. */
+/**
+ * True if an object has entries from another history. This works even if the journal has only one
+ * version of those entries.
+ */
 export function hasForeignEntries(
-  past: HistoryPrefix,
+  history: HistoryPrefix,
   { name }: JournalObject,
   entries: readonly Entry[],
 ): boolean {
   const mark = markOf(name);
-  // An unknown writer may be a later one, which has uploaded what its predecessor had left.
-  const isKnown = past.writers.some(({ id }) => id === mark?.writer);
-  if (isKnown) return originOfMark(mark, past) === "foreign";
-  const earlier = entries.filter(({ index }) => index <= past.index);
+  // An unknown writer may be a later leader that has uploaded its predecessor's remaining entries.
+  const isKnown = history.writers.some(({ id }) => id === mark?.writer);
+  if (isKnown) return originOfMark(mark, history) === "foreign";
+  const earlier = entries.filter(({ index }) => index <= history.index);
   const noted = writersIn(earlier)?.at(-1);
-  if (noted === undefined || past.writers.some(({ id }) => id === noted.id)) return false;
-  return noted.index >= (past.writers[0]?.index ?? Infinity);
+  if (noted === undefined || history.writers.some(({ id }) => id === noted.id)) return false;
+  return noted.index >= (history.writers[0]?.index ?? Infinity);
 }
 
 export class Lineage implements HistoryPrefix {
@@ -55,9 +59,9 @@ export class Lineage implements HistoryPrefix {
   }
 
   /**
-   * Goes on to the end of an object, if that has the next entry.
+   * Advances to the end of an object, if it contains the next entry.
    *
-   * @param entries All that the object has.
+   * @param entries All entries of the object.
    * @returns False if its next entry follows another history.
    */
   follow({ name, key, first, last, term }: JournalObject, entries: readonly Entry[]): boolean {
@@ -78,7 +82,7 @@ export class Lineage implements HistoryPrefix {
   }
 }
 
-/** The last list of writers that these entries note. */
+/** The last list of writers that these entries record. */
 function writersIn(entries: readonly Entry[]): readonly WriterRow[] | undefined {
   const changes = entries.flatMap(bucketChangesIn);
   return changes

@@ -1,6 +1,6 @@
 /**
- * Deals with the segments that lack their files after the replay of a restore. It downloads them,
- * or gives up their records, whose offsets then become holes.
+ * Handles the segments that have no file after a restore has replayed the journal. It downloads
+ * them, or accepts the loss of their records, whose offsets then become holes.
  */
 import { crc32 } from "node:zlib";
 
@@ -23,7 +23,7 @@ import { prefetch } from "./prefetch.js";
 import { downloadSegment, isStored } from "./segment-objects.js";
 import type { Owners } from "./segment-objects.js";
 
-/** A segment of which the bucket has no good object. */
+/** A segment that has no intact object in the bucket. */
 export interface LostSegment {
   readonly ref: SegmentRef;
   readonly damage: DamageError;
@@ -35,12 +35,12 @@ interface Downloading {
   readonly calls: BucketCalls;
   readonly disk: Disk;
   readonly owners: Owners;
-  /** What the base lacked. */
+  /** The segments of the base that couldn't be downloaded. */
   readonly lost: readonly LostSegment[];
   readonly onProgress: (bytes: number, all: number) => void;
 }
 
-/** Has the files that one attempt of a restore keeps for the next ones. */
+/** The directory for segment files that one attempt of a restore keeps for later attempts. */
 export const sparesDirectory = "spares";
 
 function sparePath(ref: SegmentRef): string {
@@ -60,7 +60,7 @@ async function spareOf(disk: Disk, ref: SegmentRef): Promise<Buffer | undefined>
   return crc32(plain) === ref.checksum ? plain : undefined;
 }
 
-/** Gives each of these segments its file, durably. @returns Those that can't get one. */
+/** Downloads and syncs the missing files of these segments. @returns The segments that are lost. */
 export async function downloadMissing(
   { calls, disk, owners, lost, onProgress }: Downloading,
   refs: readonly SegmentRef[],
@@ -96,22 +96,22 @@ export async function downloadMissing(
   return left;
 }
 
-/** Makes holes of lost segments. @returns The state after that. */
+/** Replaces lost segments with holes. @returns The resulting state. */
 export async function replaceWithHoles(
   parts: ReplayParts,
   state: Checkpoint,
   lost: readonly LostSegment[],
 ): Promise<Checkpoint> {
-  // A rewrite tells the tables of the loss, but it needs a file to read.
-  const standIns = new Map<string, SegmentRef>();
+  // A rewrite updates the state machine's tables for the loss, but it needs a file to read.
+  const placeholders = new Map<string, SegmentRef>();
   for (const one of lost) {
     const frames = holeFor(one, one.ref.generation ?? 0);
     await writeSegment(parts.disk, one.ref, frames.take());
     const { bytes, checksum } = frames;
     const { stored: _, isEvicted: _isEvicted, ...ref } = one.ref;
-    standIns.set(segmentPath(ref), { ...ref, bytes, checksum });
+    placeholders.set(segmentPath(ref), { ...ref, bytes, checksum });
   }
-  const readable = withSegments(state, (ref) => standIns.get(segmentPath(ref)) ?? ref);
+  const readable = withSegments(state, (ref) => placeholders.get(segmentPath(ref)) ?? ref);
   const replay = await Replay.open(parts, readable);
   try {
     let generation = generationOf(allSegments(state));

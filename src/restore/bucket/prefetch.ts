@@ -1,9 +1,9 @@
 /**
- * Works on several objects at once, and gives the results in their order. A day's journal can have
- * 86 400 small objects, and one request after the other would take an hour.
+ * Processes several objects concurrently, and yields the results in order. A day's journal can have
+ * 86 400 small objects, and sequential requests would take an hour.
  */
 const countMax = 16;
-/** An item above this size is worked on alone. */
+/** An item above this size is processed alone. */
 const bytesMax = 128 * 1024 * 1024;
 
 interface Started<Result> {
@@ -12,7 +12,7 @@ interface Started<Result> {
 }
 
 /**
- * Yields the result for each item. If the caller leaves early, the work that has started goes on.
+ * Yields the result for each item. If the caller stops early, the work that has started continues.
  *
  * @param items Each says how much memory its work takes.
  */

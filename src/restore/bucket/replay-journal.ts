@@ -1,8 +1,8 @@
 /**
- * Applies a cluster's journal up to the moment that a restore wants, and then the later erasures.
+ * Applies a cluster's journal up to the restore target, and then the later erasures.
  *
- * Invariant: it applies no entry after a hole, none of which the journal has two versions, and
- * none that follows another history.
+ * Invariant: it applies no entry after a hole, none of which the journal has two versions, and none
+ * that follows another history.
  */
 import type { JournalRange } from "../../storage/bucket/objects.js";
 import type { Replay } from "../replay.js";
@@ -18,14 +18,14 @@ import type { RepeatedErasures } from "./later-erasures.js";
 import { hasForeignEntries } from "./lineage.js";
 import type { Lineage } from "./lineage.js";
 
-/** Stamps may fall by this much when another member starts to lead. */
-const clocksApartMsMax = 5000;
+/** Timestamps may go back by this much when the leader changes. */
+const clockSkewMsMax = 5000;
 
 /** `copies` counts objects, and the others count bytes. */
 export type RestoreStep = "base" | "journal" | "erasures" | "downloads" | "copies";
 
 export interface RestoreTarget {
-  /** The restore stops before the first entry that is stamped later. */
+  /** The restore stops before the first entry with a later timestamp. */
   readonly untilMs?: number | undefined;
   /** The restore stops before the entry with this index at the latest. */
   readonly beforeEntry?: number | undefined;
@@ -40,18 +40,18 @@ export interface JournalSource extends RestoreTarget {
 }
 
 export interface Reached {
-  /** The last entry of the original that the state has. */
+  /** The index of the original cluster's last entry that the restored state includes. */
   readonly index: number;
   /** The time of that entry or of the base, whichever is later. */
   readonly atMs: number;
   /** True if the backup has nothing later. */
   readonly isNewest: boolean;
-  /** True if entries that were left out have earlier stamps, because a clock was set back. */
+  /** True if entries that were left out have earlier timestamps, because a clock was set back. */
   readonly hasEarlierStamps: boolean;
   readonly erasures: RepeatedErasures;
 }
 
-/** @param replay It has the state of the base. @throws UnreachableTime */
+/** @param replay Must start at the state of the base. @throws UnreachableTime */
 export async function replayJournal(
   source: JournalSource,
   replay: Replay,
@@ -66,7 +66,7 @@ export async function replayJournal(
     untilMs < Infinity &&
     at < (beforeEntry ?? Infinity) &&
     stampMs > 0 &&
-    stampMs < untilMs - clocksApartMsMax;
+    stampMs < untilMs - clockSkewMsMax;
   let fork = catalog.forks.find(({ last }) => last > base.index);
   const isNeeded = (range: JournalRange): boolean => later?.needs(range) ?? true;
   for await (const piece of journalFromEntry(calls, clusterId, index + 1, isNeeded)) {
@@ -80,10 +80,11 @@ export async function replayJournal(
     if (later === undefined) fork = forkIn(piece, lineage, catalog) ?? fork;
     for (const entry of later === undefined ? piece.entries : []) {
       const stampMs = stampOf(entry);
-      const parted = entry.index === fork?.first ? fork : undefined;
+      const forkHere = entry.index === fork?.first ? fork : undefined;
       // The other version of the entry may be earlier than this one.
-      if (parted && entry.index !== beforeEntry && untilMs > atMs) throw forkError(parted, atMs);
-      if (stampMs > untilMs || entry.index === beforeEntry || parted) {
+      if (forkHere && entry.index !== beforeEntry && untilMs > atMs)
+        throw forkError(forkHere, atMs);
+      if (stampMs > untilMs || entry.index === beforeEntry || forkHere) {
         later = await LaterErasures.open({ ...source, replay });
         break;
       }
@@ -117,14 +118,14 @@ export async function replayJournal(
   return { index, atMs, isNewest, hasEarlierStamps, erasures };
 }
 
-/** Follows an object. @returns The fork before it, if it has another history. */
+/** Advances the lineage over an object. @returns The fork, if the object has another history. */
 function forkIn(
   { object, all }: Exclude<JournalPiece, Hole>,
   lineage: Lineage,
   { newest }: Catalog,
 ): Fork | undefined {
-  const isDisowned = newest !== undefined && hasForeignEntries(newest, object, all);
-  return isDisowned || !lineage.follow(object, all) ? forkAt(lineage, object) : undefined;
+  const isForeign = newest !== undefined && hasForeignEntries(newest, object, all);
+  return isForeign || !lineage.follow(object, all) ? forkAt(lineage, object) : undefined;
 }
 
 /** @throws UnreachableTime unless the entries before a hole reach the wanted time. */

@@ -50,7 +50,7 @@ export interface BucketRestoreParts extends BootstrapParts, BucketCallsParts, Re
   readonly skipsCheck?: boolean | undefined;
   /** True to download evicted segments too. Nothing is written to any bucket then. */
   readonly isLocal?: boolean | undefined;
-  /** Gets the copies of evicted segments. Its `copy` reads from `bucket`, which is the default. */
+  /** The bucket for the copies of evicted segments; default `bucket`. It copies from `bucket`. */
   readonly target?: Bucket | undefined;
 }
 
@@ -61,9 +61,9 @@ export interface RestoredFromBucket extends RestoredIds, Reached {
   readonly passedOver: readonly DamageError[];
   /** The objects of evicted segments that are missing or damaged. Their records are lost. */
   readonly lost: readonly string[];
-  /** The segments that should have got a file, but have no good object. They are holes now. */
+  /** The segments that needed a local file, but have no intact object. They are holes now. */
   readonly holes: readonly SegmentRef[];
-  /** Where the histories parted, if the result is the one of two that went further. */
+  /** The fork, if the backup has two histories and the longer one was restored. */
   readonly fork: Fork | undefined;
   readonly rival: ForeignMarker | undefined;
 }
@@ -88,12 +88,12 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
   const write = async (room: RestoreSpace) => {
     const source = { ...parts, calls, clusterId, catalog, room };
     const logs = await restoreLogs(source, usable).catch(async (error: unknown) => {
-      const isLack = error instanceof UnreachableTime || error instanceof DamageError;
-      if (isLack) await checkStillThere(calls, clusterId, usable[0]);
+      const mayBeDeleted = error instanceof UnreachableTime || error instanceof DamageError;
+      if (mayBeDeleted) await checkStillThere(calls, clusterId, usable[0]);
       throw error;
     });
     const { base, past, lost: bad, ...replayed } = logs;
-    const rival = await checkRival(source, past);
+    const rival = await checkForeignMarker(source, past);
     await checkStillThere(calls, clusterId, bad.length > 0 ? base : undefined);
     let state = replayed.checkpoint;
     if (bad[0] !== undefined) {
@@ -124,12 +124,12 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
     return { ...replayed, checkpoint, lost, holes, fork, rival, sourceClusterId: clusterId };
   };
   try {
-    const found = async () => bootstrapCluster(parts, { ids, bytes: 0 }, write);
-    return await whileLocked(disk, undefined, found);
+    const bootstrap = async () => bootstrapCluster(parts, { ids, bytes: 0 }, write);
+    return await whileLocked(disk, undefined, bootstrap);
   } catch (error) {
     const { clock } = parts;
     const cleaning = new BucketCalls({ bucket: target, clock, random, patienceMs: 10_000 });
-    // Why the restore failed matters more. `bucket list` shows what is left.
+    // Ignore a failed cleanup, to report the original error. `bucket list` shows what is left.
     if (copies.hasBegun) await forgetCluster(cleaning, ids.clusterId).catch(() => undefined);
     if (!(error instanceof EntryError)) throw error;
     const remedy = `To restore the state before it, add --before-entry ${error.entry.index}.`;
@@ -140,36 +140,40 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
 }
 
 /** @throws UnreachableTime if another history went further, unless the operator names an entry. */
-async function checkRival(
+async function checkForeignMarker(
   { calls, catalog, beforeEntry }: JournalSource,
-  past: HistoryPrefix,
+  history: HistoryPrefix,
 ): Promise<ForeignMarker | undefined> {
-  const rival = await foreignMarkerOf(calls, past);
-  const isAhead = rival !== undefined && rival.index > catalog.plan.lastIndex;
-  if (!isAhead || beforeEntry !== undefined) return rival;
+  const marker = await foreignMarkerOf(calls, history);
+  const isAhead = marker !== undefined && marker.index > catalog.plan.lastIndex;
+  if (!isAhead || beforeEntry !== undefined) return marker;
   throw new UnreachableTime(
-    `The cluster has two histories: ${foreignMarkerText(rival)} (${rival.key}). ` +
+    `The cluster has two histories: ${foreignMarkerText(marker)} (${marker.key}). ` +
       "So the backup may have the copy's records. " +
       "With --until, choose a time before the copy started. To restore this " +
-      `history anyway, add --before-entry ${past.index + 1}.`,
+      `history anyway, add --before-entry ${history.index + 1}.`,
   );
 }
 
-/** An object that the store withholds may be intact, so only the operator can pass it over. */
+/** An object that the store withholds may be intact, so only the operator may skip it. */
 function callsTo(bucket: Bucket, parts: BucketRestoreParts): BucketCalls {
   const withheldAdvice =
     parts.acceptsDamage === true ? undefined : "To treat it as lost, add --accept-damage.";
   return new BucketCalls({ ...parts, bucket, withheldAdvice });
 }
 
-/** The bases whose history is clear. @throws UnreachableTime without any. */
+/** The bases that aren't inside a fork. @throws UnreachableTime if there are none. */
 function outsideForks({ forks }: Catalog, bases: readonly Base[]): Base[] {
   const usable = bases.filter(({ index }) => !isInFork(forks, index));
   if (usable.length > 0 || forks[0] === undefined) return usable;
   throw new UnreachableTime(`The backup has two histories: ${forkText(forks[0])}.`);
 }
 
-/** The bases that don't include the entry to leave out. @throws UnreachableTime without any. */
+/**
+ * The bases that don't include the entry to leave out.
+ *
+ * @throws UnreachableTime if there are none.
+ */
 function basesWithout(
   bases: readonly Base[],
   { beforeEntry = Infinity }: BucketRestoreParts,
@@ -181,7 +185,7 @@ function basesWithout(
   throw new UnreachableTime(`--before-entry can't be ${beforeEntry}, because ${fact}.`);
 }
 
-/** The bases from which a time can be reached, best first. @throws Without any. */
+/** The bases from which a time can be reached, best first. @throws If there are none. */
 function basesBefore({ whole, broken }: Catalog, untilMs: number): Base[] {
   // A base from a clock that was behind has entries that are later than its time.
   const dated = whole.filter(({ atMs }, at) => {

@@ -1,7 +1,7 @@
 /**
  * Writes the commit logs of a restore, from the base that loses the fewest records. An older base
- * and the journal after it can make a segment again whose object is bad. If that journal ends too
- * early for the whole restore, only the segment's file is taken from it.
+ * and the journal after it can rebuild a segment whose object is missing or damaged. If that
+ * journal ends too early for the whole restore, only the segment's file is taken from it.
  */
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
@@ -63,22 +63,26 @@ export async function restoreLogs(
       passedOver.push(first);
       continue;
     }
-    const best = await improved(source, first, usable.slice(at + 1)).finally(async () =>
+    const best = await tryOlderBases(source, first, usable.slice(at + 1)).finally(async () =>
       source.disk.removeTree(sparesDirectory),
     );
-    const isPassed = ({ index }: Pick<Base, "index">): boolean =>
+    const isSkipped = ({ index }: Pick<Base, "index">): boolean =>
       best.base.index < index && index <= best.index;
     const causes = [
       ...(best.base === base && best.lost.length === first.lost.length ? [] : first.lost),
-      ...source.catalog.broken.filter(isPassed),
+      ...source.catalog.broken.filter(isSkipped),
     ];
     return { ...best, passedOver: [...passedOver, ...causes.map(({ damage }) => damage)] };
   }
   throw present(passedOver[0], "a base was tried");
 }
 
-/** Tries the older bases that may lose less. The disk has the result afterwards. */
-async function improved(source: Source, first: Attempt, older: readonly Base[]): Promise<Attempt> {
+/** Tries older bases that may lose fewer records, and leaves the best attempt on the disk. */
+async function tryOlderBases(
+  source: Source,
+  first: Attempt,
+  older: readonly Base[],
+): Promise<Attempt> {
   const lossOf = ({ lost }: Attempt): number => bytesIn(lost.map(({ ref }) => ref));
   let [best, isOnDisk] = [first, true];
   /** The paths of the segments whose files are set aside. */
@@ -88,15 +92,15 @@ async function improved(source: Source, first: Attempt, older: readonly Base[]):
     if (lost.length === 0 || !(await mayHelp(source, base, lost))) continue;
     // The journal may have a gap, and a new base is ahead of it for a moment.
     const { lastIndex = 0 } = source.catalog.plan.starts.find((one) => one.base === base) ?? {};
-    const goal = lastIndex < best.index && { beforeEntry: lastIndex + 1 };
-    const other = await fromBase({ ...source, ...goal }, base).catch((error: unknown) =>
+    const target = lastIndex < best.index && { beforeEntry: lastIndex + 1 };
+    const other = await fromBase({ ...source, ...target }, base).catch((error: unknown) =>
       error instanceof UnreachableTime ? error : asDamage(error),
     );
     isOnDisk = false;
     if (other instanceof Error) continue;
     if (other.index >= best.index && lossOf(other) < lossOf(best)) [best, isOnDisk] = [other, true];
     else {
-      for (const ref of madeBy(source, other, lost)) {
+      for (const ref of rebuiltBy(source, other, lost)) {
         await setAside(source.disk, ref);
         spared.add(segmentPath(ref));
       }
@@ -106,11 +110,12 @@ async function improved(source: Source, first: Attempt, older: readonly Base[]):
 }
 
 /** The lost segments for which an attempt has a file with the same bytes. */
-function madeBy(source: Source, attempt: Attempt, lost: readonly LostSegment[]): SegmentRef[] {
-  const printOf = (ref: SegmentRef): string => `${segmentPath(ref)} ${ref.bytes} ${ref.checksum}`;
-  const made = new Set(keptOf(source, attempt.checkpoint).map(printOf));
-  for (const { ref } of attempt.lost) made.delete(printOf(ref));
-  return lost.map(({ ref }) => ref).filter((ref) => made.has(printOf(ref)));
+function rebuiltBy(source: Source, attempt: Attempt, lost: readonly LostSegment[]): SegmentRef[] {
+  const fingerprintOf = (ref: SegmentRef): string =>
+    `${segmentPath(ref)} ${ref.bytes} ${ref.checksum}`;
+  const made = new Set(keptOf(source, attempt.checkpoint).map(fingerprintOf));
+  for (const { ref } of attempt.lost) made.delete(fingerprintOf(ref));
+  return lost.map(({ ref }) => ref).filter((ref) => made.has(fingerprintOf(ref)));
 }
 
 async function mayHelp(

@@ -27,14 +27,14 @@ export function isStored(ref: SegmentRef): ref is StoredRef {
   return ref.stored !== undefined;
 }
 
-/** How the names of all objects of the same segment start. */
+/** The name prefix that all objects of one segment share. */
 export function segmentStemOf(name: string): string {
   return name.replace(/\d+-\w+$/, "");
 }
 
 /**
- * The plain bytes of a segment, from any of its objects. A leader uploads a segment again if it
- * finds its object damaged.
+ * Downloads the uncompressed bytes of a segment, from any of its objects. A leader uploads a
+ * segment again if it finds its object damaged.
  *
  * @throws DamageError about the object that the segment names.
  */
@@ -73,7 +73,7 @@ function fileOf(path: string, contents: Buffer): StoredBytes {
 }
 
 export interface SegmentCopies {
-  /** The place that gets the copies. */
+  /** The bucket that gets the copies. */
   readonly to: BucketCalls;
   readonly owners: Owners;
   /** The cluster that gets the copies, under the same names. */
@@ -86,7 +86,7 @@ export interface SegmentCopies {
 
 /**
  * Copies objects inside the store, and reads the copies to check them. When this settles, no
- * request is under way.
+ * request is in flight.
  *
  * @returns The names of the objects that are missing or damaged.
  */

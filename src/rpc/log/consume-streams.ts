@@ -254,13 +254,13 @@ async function* batchesFrom(
   request: FromOffset,
   follow: boolean,
 ): AsyncGenerator<Delivery, void, undefined> {
-  const { which, log, offset, cut, ...terms } = request;
+  const { which, log, offset, cut, ...options } = request;
   const turn = parts.lane.take(openWork);
   if (turn !== undefined) await turn;
   if (follow && offset > log.bounds().endOffset) await waitForRecord(parts.clock, request);
   const from = { kind: "offset", offset } as const;
-  const range = { from, follow, ...terms };
-  const reader = { log, signal: terms.signal, cut };
+  const range = { from, follow, ...options };
+  const reader = { log, signal: options.signal, cut };
   yield* parts.memory.stream(reader, range, (beforeCold) =>
     parts.tails.stream(which, log, { ...range, beforeCold }),
   );

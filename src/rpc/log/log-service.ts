@@ -85,21 +85,21 @@ async function produce(
 ): Promise<ProduceResponse> {
   const { gate, options } = parts;
   const append = singleAppendFrom(request, options.recordBytesMax);
-  const patient = waitsForReplication(append.writeConcern);
-  gate.enter(append.bytes, patient);
+  const mayWait = waitsForReplication(append.writeConcern);
+  gate.enter(append.bytes, mayWait);
   // If the node stops, the append stops waiting for more copies, so its client gets an answer.
   // On Node.js 20, `AbortSignal.any` would leave a reference in `closing` for each call.
-  const gone = patient ? linkedAbort(signal, gate.closing) : undefined;
+  const gone = mayWait ? linkedAbort(signal, gate.closing) : undefined;
   try {
     const appendRequest = { ...appendRequestFrom([append], isForwarded), span };
-    const terms = { relay: !isForwarded, signal: gone?.signal };
+    const callOptions = { relay: !isForwarded, signal: gone?.signal };
     const log = recordsOf(parts, request, scope);
-    return produceResponseFrom(await log.produce(appendRequest, terms));
+    return produceResponseFrom(await log.produce(appendRequest, callOptions));
   } catch (error) {
     return tooFewCopiesFrom(error);
   } finally {
     gone?.end();
-    gate.leave(append.bytes, patient);
+    gate.leave(append.bytes, mayWait);
   }
 }
 
@@ -112,14 +112,14 @@ export async function consume(
 ): Promise<ConsumeResponse> {
   const offset = offsetFrom(request.offset, "offset");
   const consistency = consistencyFrom(request.consistency);
-  const terms = { consistency, signal, span };
+  const callOptions = { consistency, signal, span };
   if (request.sinceMs !== undefined) {
     const from = { kind: "timestamp", timestampMs: Number(request.sinceMs) } as const;
-    const [record] = (await log.list({ from, limit: 1, bytesMax: 1, ...terms })).records;
+    const [record] = (await log.list({ from, limit: 1, bytesMax: 1, ...callOptions })).records;
     if (record !== undefined) return { record: recordToWire(record) };
   }
   const record = await memory.record({ log, signal, cut }, offset, (beforeCold) =>
-    log.read(offset, { beforeCold, ...terms }),
+    log.read(offset, { beforeCold, ...callOptions }),
   );
   return { record: recordToWire(record) };
 }

@@ -7,7 +7,7 @@
  * Invariants: answers are sent in the order of the requests. The stream ends with the first error,
  * once all earlier requests are answered, and nothing that arrives after a refused request is
  * appended. When the stream ends with an error, that error is the result of the first request
- * without an answer. Other appends under way may still be applied.
+ * without an answer. Other appends in flight may still be applied.
  */
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 
@@ -52,7 +52,7 @@ type GroupResult =
 interface Group {
   readonly appends: SingleAppend[];
   bytes: number;
-  /** Undefined while the append is under way. */
+  /** Undefined while the append is in flight. */
   result: GroupResult | undefined;
   /** The append's span; undefined if the append isn't traced. */
   span: Span | undefined;
@@ -62,10 +62,10 @@ export class ProduceStream {
   readonly #call: ProduceStreamCall;
   readonly #parts: ProduceParts;
   readonly #context: CallContext;
-  readonly #ledger: StreamBackpressure;
+  readonly #backpressure: StreamBackpressure;
   /** The groups of this turn of the event loop. */
   #turn: Group[] = [];
-  /** Groups that are under way, or whose answers must wait for those of earlier groups. */
+  /** Groups that are in flight, or whose answers must wait for those of earlier groups. */
   readonly #groups: Group[] = [];
   /**
    * Set when the stream accepts no more requests. Holds the error to end the stream with, if any.
@@ -77,7 +77,7 @@ export class ProduceStream {
     this.#call = call;
     this.#context = context;
     this.#parts = parts;
-    this.#ledger = new StreamBackpressure(call, parts.options);
+    this.#backpressure = new StreamBackpressure(call, parts.options);
   }
 
   /** Serves the stream until it ends. Rejects if it ends with an error. */
@@ -105,7 +105,7 @@ export class ProduceStream {
       this.#stop({});
       return;
     }
-    this.#ledger.hold(1, append.bytes);
+    this.#backpressure.hold(1, append.bytes);
     const group = this.#turn.at(-1);
     if (group !== undefined && hasRoom(group, append)) {
       group.appends.push(append);
@@ -133,20 +133,20 @@ export class ProduceStream {
   async #append(group: Group): Promise<void> {
     const { isForwarded, signal: gone, scope } = this.#context;
     const { tracer } = this.#parts;
-    const patient = waitsForReplication(group.appends[0]?.writeConcern);
+    const mayWait = waitsForReplication(group.appends[0]?.writeConcern);
     const span = tracer && traceStreamed(tracer, this.#call, isForwarded);
     group.span = span;
     try {
       const untraced = appendRequestFrom(group.appends, isForwarded);
       const request = span === undefined ? untraced : { ...untraced, span };
-      const terms = { relay: !isForwarded, signal: patient ? gone : undefined };
+      const options = { relay: !isForwarded, signal: mayWait ? gone : undefined };
       const log = recordsOf(this.#parts, group.appends[0] ?? {}, scope);
-      const answer = await log.produce(request, terms);
+      const answer = await log.produce(request, options);
       group.result = { answer };
     } catch (error) {
       group.result = failureOf(error);
     } finally {
-      this.#parts.gate.leave(group.bytes, patient);
+      this.#parts.gate.leave(group.bytes, mayWait);
     }
     if (this.#finish === undefined) endStep(group);
     else this.#answer();
@@ -176,7 +176,7 @@ export class ProduceStream {
       "tooFew" in result ? result.tooFew : produceResponseFrom(result.answer, ordinal);
     for (let ordinal = 0; ordinal < last; ordinal += 1) this.#call.write(responseOf(ordinal));
     this.#call.write(responseOf(last), () => {
-      this.#ledger.release(appends.length, bytes);
+      this.#backpressure.release(appends.length, bytes);
     });
   }
 

@@ -1,5 +1,5 @@
 /**
- * Stops reading a produce stream while too many of its requests are under way.
+ * Stops reading a produce stream while too many of its requests are in flight.
  *
  * A request counts until the connection has taken its answer. So if a client doesn't read its
  * answers, its requests aren't read either.

@@ -21,7 +21,7 @@ const findByTheSystem: Find = async (host) => {
 
 export class NameLookups {
   readonly #find: Find;
-  /** The lookups that are under way or waiting, by name. */
+  /** The lookups that are in flight or waiting, by name. */
   readonly #asked = new Map<string, Promise<boolean>>();
   readonly #waiting: (() => void)[] = [];
   #count = 0;

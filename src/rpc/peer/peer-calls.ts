@@ -109,7 +109,7 @@ export class GrpcPeerCalls implements PeerCalls {
   readonly #options: PeerCallOptions;
   readonly #peers = new Map<string, Peer>();
   /** The connections that serve only one call. */
-  readonly #passing = new Set<NodeConnection>();
+  readonly #singleUse = new Set<NodeConnection>();
   readonly #closing = new Set<Promise<void>>();
   #sweep: Timer | undefined;
   #isClosed = false;
@@ -127,14 +127,18 @@ export class GrpcPeerCalls implements PeerCalls {
   }
 
   async identify(rpcAddr: string): Promise<NodeIdentity> {
-    const terms = { kind: "read", timeoutMs: this.#options.callMsMax, isForAnybody: true } as const;
-    const { clusterId, member } = await this.#callOnce(rpcAddr, methods.identify, {}, terms);
+    const options = {
+      kind: "read",
+      timeoutMs: this.#options.callMsMax,
+      isForAnybody: true,
+    } as const;
+    const { clusterId, member } = await this.#callOnce(rpcAddr, methods.identify, {}, options);
     return { clusterId: clusterId === "" ? null : clusterId, member: memberFromWire(member) };
   }
 
   async form(rpcAddr: string, request: FormRequest): Promise<FormAnswer> {
     const { formMsMax: timeoutMs } = this.#options;
-    const terms = { kind: "read", timeoutMs, isForAnybody: true } as const;
+    const options = { kind: "read", timeoutMs, isForAnybody: true } as const;
     const { member, view, proposal, nth } = request;
     const answer = await this.#callOnce(
       rpcAddr,
@@ -145,7 +149,7 @@ export class GrpcPeerCalls implements PeerCalls {
         proposal: proposalToWire(proposal),
         nth,
       },
-      terms,
+      options,
     );
     return {
       clusterId: answer.clusterId === "" ? null : answer.clusterId,
@@ -163,14 +167,14 @@ export class GrpcPeerCalls implements PeerCalls {
   ): Promise<JoinReceipt> {
     const { clusterId, member, wasMember } = asked;
     const request = { clusterId: clusterId ?? "", member: memberToWire(member), wasMember };
-    const terms = {
+    const options = {
       kind: "write",
       timeoutMs: this.#options.changeMsMax,
       isForAnybody: isOwn,
     } as const;
     const answer = isOwn
-      ? await this.#callOnce(rpcAddr, methods.join, request, terms)
-      : await this.#use(rpcAddr, async (node) => node.ask(methods.join, request, terms));
+      ? await this.#callOnce(rpcAddr, methods.join, request, options)
+      : await this.#use(rpcAddr, async (node) => node.ask(methods.join, request, options));
     const members = answer.members.map((wire) => ({
       ...memberFromWire(wire),
       ...(answer.standbyIds.includes(wire.id) && { isStandby: true as const }),
@@ -182,17 +186,21 @@ export class GrpcPeerCalls implements PeerCalls {
     rpcAddr: string,
     name: N,
     request: In<N>,
-    terms: PeerRequestOptions = {},
+    options: PeerRequestOptions = {},
   ): Promise<Out<N>> {
     const { callMsMax, changeMsMax } = this.#options;
     const { kind, at, isBulk = false } = operations[name];
-    const mayCommit = kind === "write" || terms.isForwarded === true;
+    const mayCommit = kind === "write" || options.isForwarded === true;
     // A change of a million jobs takes a thousand entries. Its caller decides how long it waits.
     const entriesMs = (isBulk ? 60 : 1) * changeMsMax;
     const timeoutMs = (mayCommit ? entriesMs : callMsMax) + waitMsOf(name, request);
-    if (ticketOf(request) !== undefined) await this.#requireTickets(rpcAddr, terms);
-    else if (subjectOf(name, request) !== undefined) await this.#requireCaller(rpcAddr, terms);
-    const limits = { ...terms, timeoutMs, deadlineMs: this.#clock.now() + timeoutMs + answerMsMax };
+    if (ticketOf(request) !== undefined) await this.#requireTickets(rpcAddr, options);
+    else if (subjectOf(name, request) !== undefined) await this.#requireCaller(rpcAddr, options);
+    const limits = {
+      ...options,
+      timeoutMs,
+      deadlineMs: this.#clock.now() + timeoutMs + answerMsMax,
+    };
     try {
       return await this.#use(rpcAddr, async (node) => node.call(name, request, limits));
     } catch (cause) {
@@ -208,9 +216,9 @@ export class GrpcPeerCalls implements PeerCalls {
    *
    * @throws ProglogError `unsafe-change` for such a leader; the signal's reason.
    */
-  async #requireTickets(rpcAddr: string, terms: PeerRequestOptions): Promise<void> {
+  async #requireTickets(rpcAddr: string, options: PeerRequestOptions): Promise<void> {
     try {
-      await this.call(rpcAddr, "takeTicket", {}, terms);
+      await this.call(rpcAddr, "takeTicket", {}, options);
     } catch (cause) {
       if (!(cause instanceof ProglogError)) throw cause;
       const { code, message, retryable } = cause;
@@ -281,8 +289,8 @@ export class GrpcPeerCalls implements PeerCalls {
     const address = parsed === undefined ? rpcAddr : formatAddress(parsed);
     const peer = this.#peers.get(address);
     if (peer === undefined || isIdle(peer)) return;
-    const terms = { timeoutMs: silenceMs };
-    await this.#use(address, async (node) => node.call("status", { isLocal: true }, terms)).catch(
+    const options = { timeoutMs: silenceMs };
+    await this.#use(address, async (node) => node.call("status", { isLocal: true }, options)).catch(
       () => {
         if (this.#peers.get(address) === peer)
           this.#drop(address, "The old leader doesn't answer.");
@@ -290,12 +298,12 @@ export class GrpcPeerCalls implements PeerCalls {
     );
   }
 
-  /** Closes all connections. Calls under way fail. It's safe to call this method again. */
+  /** Closes all connections. Calls in flight fail. It's safe to call this method again. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#sweep?.cancel();
     for (const address of [...this.#peers.keys()]) this.#drop(address);
-    for (const connection of [...this.#passing]) this.#pass(connection);
+    for (const connection of [...this.#singleUse]) this.#closeSingleUse(connection);
     await Promise.all(this.#closing);
   }
 
@@ -334,15 +342,15 @@ export class GrpcPeerCalls implements PeerCalls {
     rpcAddr: string,
     method: UnaryMethod<Request, Response>,
     request: Request,
-    terms: RpcCallOptions,
+    options: RpcCallOptions,
   ): Promise<Response> {
     this.#requireOpen();
     const connection = this.#connect(rpcAddr);
-    this.#passing.add(connection);
+    this.#singleUse.add(connection);
     try {
-      return await connection.ask(method, request, terms);
+      return await connection.ask(method, request, options);
     } finally {
-      this.#pass(connection);
+      this.#closeSingleUse(connection);
     }
   }
 
@@ -410,8 +418,8 @@ export class GrpcPeerCalls implements PeerCalls {
   }
 
   /** Closes a connection that serves only one call, unless it's already closed. */
-  #pass(connection: NodeConnection): void {
-    if (this.#passing.delete(connection)) this.#awaitClosed(connection.drop());
+  #closeSingleUse(connection: NodeConnection): void {
+    if (this.#singleUse.delete(connection)) this.#awaitClosed(connection.drop());
   }
 
   #awaitClosed(dropped: Promise<unknown>): void {

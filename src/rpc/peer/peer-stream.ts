@@ -34,14 +34,14 @@ export interface PeerStreamLimits {
   readonly handshakeMsMax: number;
 }
 
-/** The parts of a transport that its lanes use. */
+/** The parts of a transport that its peer streams use. */
 export interface PeerStreamPort {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Pick<Logger, "info" | "warn">;
   readonly limits: PeerStreamLimits;
   /** The metadata to open the stream with, or undefined while this node has no cluster. */
-  greeting(peer: Peer, lane: PeerStreamKind): Metadata | undefined;
+  greeting(peer: Peer, kind: PeerStreamKind): Metadata | undefined;
   openChannel(address: Address): ManagedChannel;
   /** Resolves to true if the host is an IP address or a name that resolves. Never rejects. */
   isFound(host: string): Promise<boolean>;
@@ -73,7 +73,7 @@ const identity = (wire: Buffer): Buffer => wire;
 export class PeerStream {
   readonly #port: PeerStreamPort;
   readonly #peer: Peer;
-  readonly #lane: PeerStreamKind;
+  readonly #kind: PeerStreamKind;
   #try: Try | undefined;
   /** Fires when the pause before the next attempt is over, or when a handshake takes too long. */
   #timer: Timer | undefined;
@@ -92,10 +92,10 @@ export class PeerStream {
   /** When the peer's time to start ends. Undefined once that has passed, or the stream was up. */
   #graceEndMs: number | undefined;
 
-  constructor(port: PeerStreamPort, peer: Peer, lane: PeerStreamKind) {
+  constructor(port: PeerStreamPort, peer: Peer, kind: PeerStreamKind) {
     this.#port = port;
     this.#peer = peer;
-    this.#lane = lane;
+    this.#kind = kind;
     this.#graceEndMs = port.clock.now() + startupGraceMs;
     this.#dial();
   }
@@ -160,8 +160,8 @@ export class PeerStream {
   }
 
   #open(address: Address): void {
-    const greeting = this.#port.greeting(this.#peer, this.#lane);
-    if (greeting === undefined) {
+    const handshake = this.#port.greeting(this.#peer, this.#kind);
+    if (handshake === undefined) {
       this.#pause("no cluster yet");
       return;
     }
@@ -171,7 +171,7 @@ export class PeerStream {
       path,
       identity,
       responseDeserialize,
-      greeting,
+      handshake,
     );
     callDirectly(call);
     const started: Try = { channel, call, upSinceMs: undefined, queuedBytes: 0 };
@@ -252,6 +252,6 @@ export class PeerStream {
 
   #fields(): object {
     const { id, name, rpcAddr } = this.#peer;
-    return { peerId: id, peerName: name, rpcAddr, lane: this.#lane };
+    return { peerId: id, peerName: name, rpcAddr, lane: this.#kind };
   }
 }

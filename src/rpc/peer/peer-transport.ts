@@ -104,7 +104,7 @@ export class PeerTransport implements Transport {
     NodeId,
     { readonly peer: Peer; readonly lanes: Map<PeerStreamKind, PeerStream> }
   >();
-  /** The current streams from peers, by node and lane. */
+  /** The current streams from peers, by node and kind. */
   readonly #inbound = new Map<string, { readonly from: NodeId; readonly call: InboundCall }>();
   readonly #contactMs = new Map<NodeId, number>();
   readonly #closing = new AbortController();
@@ -127,7 +127,7 @@ export class PeerTransport implements Transport {
       random: parts.random,
       logger: parts.logger,
       limits: this.#options,
-      greeting: (peer, lane) => this.#greeting(peer, lane),
+      greeting: (peer, lane) => this.#handshake(peer, lane),
       openChannel: (address) => this.#openChannel(address),
       isFound: async (host) => this.#lookups.isFound(host),
       onBroken: (peer) => this.#reportUnreachable?.(peer.id),
@@ -282,7 +282,7 @@ export class PeerTransport implements Transport {
       clock: this.#parts.clock,
       idleMsMax,
       peer,
-      metadata: this.#greeting(peer, undefined),
+      metadata: this.#handshake(peer, undefined),
       openChannel: (address) => this.#openChannel(address),
       signal: AbortSignal.any([signal, this.#closing.signal]),
     };
@@ -330,7 +330,7 @@ export class PeerTransport implements Transport {
     if (!isHeard && !this.#peers.has(id)) this.#contactMs.delete(id);
   }
 
-  #greeting(peer: Peer, lane: PeerStreamKind | undefined): Metadata | undefined {
+  #handshake(peer: Peer, lane: PeerStreamKind | undefined): Metadata | undefined {
     const clusterId = this.#parts.clusterId();
     if (clusterId === undefined) return undefined;
     return handshakeMetadata({ clusterId, from: this.#parts.self(), to: peer.id, lane });

@@ -267,8 +267,8 @@ function messageOf(
         ...(d > 0 && { spareBytes: d - 1 }),
       };
     case "appendRequest": {
-      const place = { prevIndex: a, prevTerm: b, term };
-      const entries = checkedEntries(frames, place);
+      const position = { prevIndex: a, prevTerm: b, term };
+      const entries = checkedEntries(frames, position);
       const request = {
         from,
         to,
@@ -304,7 +304,7 @@ function appendResponseOf(
   { from, to, term }: Ends & { readonly term: number },
 ): AppendEntriesResponse {
   const [rejected = 0, index = 0, conflictTerm = 0, conflictIndex = 0, round = 0] = values;
-  const [, , , , , room = 0, fitness = 0] = values;
+  const [, , , , , spareBytesPlusOne = 0, fitness = 0] = values;
   const answer: Writable<AppendEntriesResponse> = {
     from,
     to,
@@ -316,7 +316,7 @@ function appendResponseOf(
     conflictTerm,
     conflictIndex,
   };
-  if (room > 0) answer.spareBytes = room - 1;
+  if (spareBytesPlusOne > 0) answer.spareBytes = spareBytesPlusOne - 1;
   if (fitness > 0) answer.fitness = fitnesses[fitness - 1] ?? "unfit";
   return answer;
 }
@@ -327,15 +327,15 @@ function appendResponseOf(
  */
 function checkedEntries(
   frames: Buffer,
-  place: { readonly prevIndex: number; readonly prevTerm: number; readonly term: number },
+  position: { readonly prevIndex: number; readonly prevTerm: number; readonly term: number },
 ): Entry[] {
   const entries = decodeEntries(frames);
   if (entries === undefined) throw refusal("the frame of an entry is damaged");
-  let index = place.prevIndex;
-  let term = place.prevTerm;
+  let index = position.prevIndex;
+  let term = position.prevTerm;
   for (const entry of entries) {
     if (entry.index !== index + 1) throw refusal("its entries aren't consecutive");
-    if (entry.term < term || entry.term > place.term) {
+    if (entry.term < term || entry.term > position.term) {
       throw refusal("the term of an entry is below the one before it or above the sender's");
     }
     ({ index, term } = entry);

@@ -103,7 +103,7 @@ export class RelayStream {
   /** The messages to write, in order. */
   #outbox: RelayMessage[] = [];
   /** All messages without an answer, written or not, by id. */
-  readonly #letters = new Map<number, RelayMessage>();
+  readonly #messages = new Map<number, RelayMessage>();
   #connection: Connection | undefined;
   readonly #dropped = new Set<Promise<void>>();
   #nextId = 1;
@@ -164,13 +164,13 @@ export class RelayStream {
 
   /** Ends the leader's wait for copies of an append whose caller has gone. */
   #withdraw(request: AppendRequest): void {
-    const letter = [...this.#letters.values()].find(
+    const message = [...this.#messages.values()].find(
       ({ appends }) => appends.length === 1 && appends[0]?.request === request,
     );
-    if (letter === undefined) return;
-    const { id, isWritten } = letter;
+    if (message === undefined) return;
+    const { id, isWritten } = message;
     if (isWritten) this.#connection?.stream.send({ ...withdrawal, id });
-    else this.#expire(letter);
+    else this.#expire(message);
   }
 
   /** Closes the stream. Waiting appends fail as if it had broken. */
@@ -184,7 +184,7 @@ export class RelayStream {
   #flush(): void {
     const turn = this.#turn;
     this.#turn = [];
-    let together: Append[] = [];
+    let batch: Append[] = [];
     let bytes = 0;
     for (const append of turn) {
       if (append.signal?.aborted === true) {
@@ -192,17 +192,17 @@ export class RelayStream {
         continue;
       }
       const { request } = append;
-      const [first = append] = together;
+      const [first = append] = batch;
       bytes += request.records.length;
-      const isFull = together.length >= perMessageMax.count || bytes > perMessageMax.bytes;
+      const isFull = batch.length >= perMessageMax.count || bytes > perMessageMax.bytes;
       if (first !== append && (isFull || !canJoin(first.request, request))) {
-        this.#post(together);
-        together = [];
+        this.#post(batch);
+        batch = [];
         bytes = request.records.length;
       }
-      together.push(append);
+      batch.push(append);
     }
-    if (together.length > 0) this.#post(together);
+    if (batch.length > 0) this.#post(batch);
     this.#write();
   }
 
@@ -233,10 +233,10 @@ export class RelayStream {
       traceparents: tracesOf(appends),
     };
     const waitMs = (timeoutMs ?? this.#parts.limits.relayTimeoutMs) + answerMarginMs;
-    const letter: RelayMessage = { id, appends, request, isWritten: false, timer: undefined };
-    letter.timer = this.#parts.clock.setTimer(waitMs, () => this.#expire(letter));
-    this.#letters.set(id, letter);
-    this.#outbox.push(letter);
+    const message: RelayMessage = { id, appends, request, isWritten: false, timer: undefined };
+    message.timer = this.#parts.clock.setTimer(waitMs, () => this.#expire(message));
+    this.#messages.set(id, message);
+    this.#outbox.push(message);
   }
 
   #write(): void {
@@ -245,10 +245,10 @@ export class RelayStream {
     const { stream } = connection;
     if (!stream.isAccepted || connection.isFull) return;
     let written = 0;
-    for (const letter of this.#outbox) {
+    for (const message of this.#outbox) {
       written += 1;
-      letter.isWritten = true;
-      if (stream.send(letter.request)) continue;
+      message.isWritten = true;
+      if (stream.send(message.request)) continue;
       connection.isFull = true;
       break;
     }
@@ -272,15 +272,15 @@ export class RelayStream {
   }
 
   #receive(response: BatchResponse): void {
-    const letter = this.#letters.get(Number(response.id));
-    if (letter === undefined) return;
-    this.#forget(letter);
+    const message = this.#messages.get(Number(response.id));
+    if (message === undefined) return;
+    this.#forget(message);
     if ("error" in response) {
-      this.#refuse(letter, fromProduceError(response.error));
+      this.#refuse(message, fromProduceError(response.error));
       return;
     }
     if ("isCommitted" in response) {
-      for (const { resolve } of letter.appends) resolve({ isCommitted: false });
+      for (const { resolve } of message.appends) resolve({ isCommitted: false });
       return;
     }
     const { timestampMs, isDuplicate, canChain } = response;
@@ -288,32 +288,32 @@ export class RelayStream {
     if (isDuplicate === true) {
       // The answer describes the original append, which may differ from this one.
       const original = { offset, count: response.count, timestampMs, isDuplicate };
-      for (const { resolve } of letter.appends) resolve(original);
+      for (const { resolve } of message.appends) resolve(original);
       return;
     }
-    for (const { count, resolve } of letter.appends) {
+    for (const { count, resolve } of message.appends) {
       resolve({ offset, count, timestampMs, ...(canChain && { canChain }) });
       offset += count;
     }
   }
 
-  #refuse(letter: RelayMessage, error: ProglogError): void {
-    const isOthers = letter.appends.length > 1 && ownFaults.has(error.code);
+  #refuse(message: RelayMessage, error: ProglogError): void {
+    const isOthers = message.appends.length > 1 && ownFaults.has(error.code);
     if (!isOthers || error.outcome !== "not_applied") {
-      for (const append of letter.appends) append.reject(error);
+      for (const append of message.appends) append.reject(error);
       return;
     }
-    for (const append of letter.appends) {
+    for (const append of message.appends) {
       this.#post([append]);
     }
     this.#write();
   }
 
-  #expire(letter: RelayMessage): void {
-    this.#forget(letter);
-    this.#outbox = this.#outbox.filter((other) => other !== letter);
-    for (const append of letter.appends) {
-      const error = letter.isWritten
+  #expire(message: RelayMessage): void {
+    this.#forget(message);
+    this.#outbox = this.#outbox.filter((other) => other !== message);
+    for (const append of message.appends) {
+      const error = message.isWritten
         ? unknownOutcome(append, "The leader didn't answer in time.")
         : unavailable("The leader couldn't be reached in time.");
       append.reject(error);
@@ -329,11 +329,11 @@ export class RelayStream {
     const connection = this.#connection;
     this.#connection = undefined;
     this.#outbox = [];
-    for (const letter of [...this.#letters.values()]) {
-      this.#forget(letter);
-      const isUnknown = letter.isWritten && !isUntaken;
+    for (const message of [...this.#messages.values()]) {
+      this.#forget(message);
+      const isUnknown = message.isWritten && !isUntaken;
       const broken = "The stream to the leader broke after the request was sent.";
-      for (const append of letter.appends) {
+      for (const append of message.appends) {
         append.reject(isUnknown ? unknownOutcome(append, broken, error) : notApplied(error));
       }
     }
@@ -343,9 +343,9 @@ export class RelayStream {
     this.#dropped.add(dropped);
   }
 
-  #forget(letter: RelayMessage): void {
-    letter.timer?.cancel();
-    this.#letters.delete(letter.id);
+  #forget(message: RelayMessage): void {
+    message.timer?.cancel();
+    this.#messages.delete(message.id);
   }
 }
 

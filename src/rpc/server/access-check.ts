@@ -1,5 +1,5 @@
 /**
- * Checks that the caller of a gRPC method has the right that the method needs.
+ * Checks that the caller of a gRPC method has the permission that the method needs.
  *
  * Only the messages of a call say which logs it uses. So the handlers must check whether the caller
  * may use these logs (service/handlers.ts, service/log-sources.ts).
@@ -44,19 +44,19 @@ const openServices = ["/grpc.health.v1.", "/grpc.reflection."];
 /** Maximum size of a request of an open method. */
 const openRequestBytesMax = 4096;
 /**
- * Maximum size of a request that needs only the right `read`. It contains a name, an offset or a
- * key of up to 64 KiB. Under the limit for appends, such callers could use up the memory for
+ * Maximum size of a request that needs only the `read` permission. It contains a name, an offset or
+ * a key of up to 64 KiB. Under the limit for appends, such callers could use up the memory for
  * unfinished messages, which all calls share (partial-messages.ts).
  */
 const readRequestBytesMax = 68 * 1024;
 
-/** The right that a method needs, or undefined if it needs none. */
+/** The permission that a method needs, or undefined if it needs none. */
 export function rightOf(path: string): Right | undefined {
   if (openServices.some((prefix) => path.startsWith(prefix))) return undefined;
   return methodRights[path] ?? "node";
 }
 
-/** A call's visit, and the logs that its caller may use. */
+/** A call's auth context, and the logs that its caller may use. */
 export interface Admission {
   readonly visit: AuthContext;
   readonly scope: LogScope;
@@ -69,16 +69,16 @@ interface Call {
 /** Hands what the interceptor has found on to the gate, by the metadata of each call. */
 export class Admissions {
   readonly #checked = new WeakMap<Metadata, Admission>();
-  readonly #guard: AuthServices;
+  readonly #services: AuthServices;
   readonly #unchecked: LogScope;
 
-  constructor(guard: AuthServices) {
-    this.#guard = guard;
-    this.#unchecked = guard.access === undefined ? everyLog : new LogScope([]);
+  constructor(services: AuthServices) {
+    this.#services = services;
+    this.#unchecked = services.access === undefined ? everyLog : new LogScope([]);
   }
 
   newVisit(call: Call): AuthContext {
-    return new AuthContext(this.#guard, "grpc", () => call.getPeer().replace(/:\d+$/, ""));
+    return new AuthContext(this.#services, "grpc", () => call.getPeer().replace(/:\d+$/, ""));
   }
 
   set(metadata: Metadata, admission: Admission): void {
@@ -93,35 +93,37 @@ export class Admissions {
 }
 
 /** @throws ProglogError `unauthenticated`, `permission-denied`. */
-function checkMethod(pass: Permissions, path: string, right: Right): void {
-  const scope = pass.scopeOf(right);
-  if (path === bindings.explain.path) pass.refuseNarrowed();
+function checkMethod(permissions: Permissions, path: string, right: Right): void {
+  const scope = permissions.scopeOf(right);
+  if (path === bindings.explain.path) permissions.refuseNarrowed();
   if (right !== "read" && !path.startsWith("/log.v1.Log/")) scope.checkWhole();
 }
 
 /**
- * Checks the right of a known caller, and watches it until the visit ends.
+ * Checks the permission of a known caller, and watches it until the auth context ends.
  *
  * @returns The logs that the caller may use, or the refusal, which is then in the audit trail.
  */
 export function admit(
-  visit: AuthContext,
+  auth: AuthContext,
   { path, requestStream }: { readonly path: string; readonly requestStream: boolean },
 ): LogScope | ProglogError {
   const right = methodRights[path] ?? "node";
   const method = methodOf(path);
-  visit.deed = { operation: method.charAt(0).toLowerCase() + method.slice(1) };
+  auth.deed = { operation: method.charAt(0).toLowerCase() + method.slice(1) };
   try {
-    visit.check((pass) => checkMethod(pass, path, right));
-    visit.watch({ rights: [right], takesRequests: requestStream });
-    return visit.scopeOf(right);
+    auth.check((permissions) => checkMethod(permissions, path, right));
+    auth.watch({ rights: [right], takesRequests: requestStream });
+    return auth.scopeOf(right);
   } catch (error) {
-    visit.noteFailure(error);
+    auth.noteFailure(error);
     return ProglogError.from(error);
   }
 }
 
-/** Ends a call with `UNAUTHENTICATED` or `PERMISSION_DENIED` if it lacks the necessary right. */
+/**
+ * Ends a call with `UNAUTHENTICATED` or `PERMISSION_DENIED` if it lacks the necessary permission.
+ */
 export function accessInterceptor(
   port: Pick<TlsListener, "callerOf">,
   admissions: Admissions,
@@ -133,30 +135,30 @@ export function accessInterceptor(
       return new ServerInterceptingCall(call);
     }
     if (right === "read") boundMessages(call, readRequestBytesMax);
-    const visit = admissions.newVisit(call);
+    const auth = admissions.newVisit(call);
     let isRefused = false;
     const refuse = (error: ProglogError): void => {
       isRefused = true;
       call.sendStatus(statusFrom(error));
     };
-    // The gate replaces this, to answer the appends under way first. Raft's calls have no gate.
-    visit.onRevoked = (reason) => {
-      visit.noteFailure(reason);
+    // The gate replaces this, to answer the appends in flight first. Raft's calls have no gate.
+    auth.onRevoked = (reason) => {
+      auth.noteFailure(reason);
       refuse(reason);
     };
     const listener = new ServerListenerBuilder()
       .withOnReceiveMetadata((metadata, next) => {
         const check = (): void => {
-          const scope = admit(visit, { path, requestStream });
+          const scope = admit(auth, { path, requestStream });
           if (scope instanceof ProglogError) {
             refuse(scope);
             return;
           }
-          admissions.set(metadata, { visit, scope });
+          admissions.set(metadata, { visit: auth, scope });
           next(metadata);
         };
         const token = bearerOf(metadata.get("authorization")[0]?.toString());
-        const identifying = visit.identify({
+        const identifying = auth.identify({
           token,
           caller: port.callerOf(call.getConnectionInfo()),
         });
@@ -169,7 +171,7 @@ export function accessInterceptor(
       .withOnReceiveHalfClose((next) => {
         if (!isRefused) next();
       })
-      .withOnCancel(() => visit.end())
+      .withOnCancel(() => auth.end())
       .build();
     const responder = new ResponderBuilder().withStart((next) => next(listener)).build();
     return new ServerInterceptingCall(call, responder);

@@ -80,7 +80,7 @@ export function withLenientDecoding(definition: ServiceDefinition): ServiceDefin
 export interface CallContext extends Admission {
   /**
    * Aborts when the client disconnects, and on a stream also when the node stops or the caller
-   * loses its right. The reason is a ProglogError.
+   * loses its permission. The reason is a ProglogError.
    */
   readonly signal: AbortSignal;
   /** The controller of `signal`. */
@@ -98,7 +98,9 @@ export interface CallContext extends Admission {
   readonly span?: Span | undefined;
 }
 
-/** A call whose caller has the necessary right. On a shared stream, `metadata` is the stream's. */
+/**
+ * A call whose caller has the necessary permission. On a shared stream, `metadata` is the stream's.
+ */
 interface AdmittedCall extends TracedCall, Omit<CallContext, "signal" | "span" | "isLocal"> {
   readonly metadata: Metadata;
   readonly isLocal?: boolean;
@@ -139,7 +141,7 @@ export class CallGate {
   readonly #tracer: Tracer | undefined;
   readonly #lane: Lane | undefined;
   readonly #streams = new Set<AbortController>();
-  readonly #places: StreamPermits;
+  readonly #permits: StreamPermits;
   /** Number of open streams of services that `guard` wrapped. */
   #guardedStreams = 0;
   /** Number of open streams that carry calls. */
@@ -147,10 +149,10 @@ export class CallGate {
   #callsInFlight = 0;
   /** The calls that wait on purpose. They don't count as calls in flight. */
   readonly #waiting = new Set<AbortController>();
-  /** Bytes of all appends under way. */
+  /** Bytes of all appends in flight. */
   #appendBytes = 0;
-  /** Bytes of the appends under way that may have to wait for more copies after their commit. */
-  #patientBytes = 0;
+  /** Bytes of the appends in flight that may have to wait for more copies after their commit. */
+  #replicationWaitBytes = 0;
   readonly #closing = new AbortController();
 
   /** @param identify Returns the node's current cluster and member. */
@@ -166,7 +168,7 @@ export class CallGate {
     this.#admissions = admissions;
     this.#tracer = tracer;
     this.#lane = lane;
-    this.#places = new StreamPermits(streamRefusals);
+    this.#permits = new StreamPermits(streamRefusals);
   }
 
   /** The number of open streams. */
@@ -191,27 +193,28 @@ export class CallGate {
   /**
    * Counts the bytes of an append until `leave` is called.
    *
-   * @param patient True if the append may have to wait for more copies after its commit. Such
+   * @param mayWait True if the append may have to wait for more copies after its commit. Such
    *   appends may only use half of the limit.
    * @throws ProglogError `overloaded` if the limit is reached.
    */
-  enter(bytes: number, patient: boolean): void {
+  enter(bytes: number, mayWait: boolean): void {
     const max = this.#options.appendBytesInFlightMax;
     const isFull = this.#appendBytes + bytes > max;
-    const isPatientFull = patient && this.#patientBytes > 0 && this.#patientBytes + bytes > max / 2;
-    if (isFull || isPatientFull) {
+    const isWaitLimitReached =
+      mayWait && this.#replicationWaitBytes > 0 && this.#replicationWaitBytes + bytes > max / 2;
+    if (isFull || isWaitLimitReached) {
       throw new ProglogError(
         "overloaded",
         "The node has too many bytes of appends in flight. Retry later.",
       );
     }
     this.#appendBytes += bytes;
-    if (patient) this.#patientBytes += bytes;
+    if (mayWait) this.#replicationWaitBytes += bytes;
   }
 
-  leave(bytes: number, patient: boolean): void {
+  leave(bytes: number, mayWait: boolean): void {
     this.#appendBytes -= bytes;
-    if (patient) this.#patientBytes -= bytes;
+    if (mayWait) this.#replicationWaitBytes -= bytes;
   }
 
   unary<Request, Response>(
@@ -299,7 +302,7 @@ export class CallGate {
       const run = async (): Promise<void> => {
         this.#closing.signal.throwIfAborted();
         checkCluster(call.metadata, this.#identify);
-        const refusal = this.#takePlace(kind, context);
+        const refusal = this.#takePermit(kind, context);
         if (refusal !== undefined) throw refusal;
         this.#streams.add(controller);
         await this.#inTurn(() => handle(call, context), context.signal);
@@ -319,17 +322,17 @@ export class CallGate {
         .finally(() => {
           if (!this.#streams.delete(controller)) return;
           if (kind === "calls") this.#callStreams -= 1;
-          else this.#places.free(kind);
+          else this.#permits.free(kind);
         });
     };
   }
 
-  /** @returns The refusal, if there is no place for the stream. */
-  #takePlace(kind: StreamKind | "calls", { visit }: Admission): ProglogError | undefined {
+  /** @returns The refusal, if there is no permit for the stream. */
+  #takePermit(kind: StreamKind | "calls", { visit }: Admission): ProglogError | undefined {
     const { streamsMax, relayStreamsMax, connectionsMax } = this.#options;
     if (kind !== "calls") {
       const max = kind === "relays" ? relayStreamsMax : streamsMax;
-      return visit.takeShare("streams", streamsMax) ?? this.#places.take(kind, max);
+      return visit.takeShare("streams", streamsMax) ?? this.#permits.take(kind, max);
     }
     // No operator needs to hear of this, because the caller makes unary calls instead.
     if (this.#callStreams >= connectionsMax)

@@ -2,7 +2,8 @@
  * Limits the connections of the gRPC port, without locking out the other members (ADR-0058).
  *
  * Only its first call shows who is behind a connection. So beyond the limit, a new connection gets
- * one of a few spare places. If all are taken, it pushes out the oldest of the least important.
+ * one of a few spare slots. If all are taken, it evicts the oldest spare connection of the lowest
+ * priority.
  *
  * Invariant: a connection within the limit is never closed here.
  */
@@ -59,7 +60,7 @@ export class ConnectionLimit {
     this.#spares.set(key, { socket, rank: ranks.other });
   }
 
-  /** Gives a free place to the oldest spare connection. */
+  /** Gives a free slot to the oldest spare connection. */
   #promote(): void {
     const [oldest] = this.#spares;
     if (oldest === undefined) return;

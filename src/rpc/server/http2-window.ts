@@ -54,17 +54,17 @@ function enlargeSession(session: ServerHttp2Session, clock: Clock): void {
   if (session.destroyed || session.closed) return;
   session.setLocalWindowSize(windowBytes);
   session.settings({ initialWindowSize: windowBytes });
-  // A lane of Raft has its connection to itself. A stranger's stream is closed at once.
-  let lane: ServerHttp2Stream | undefined;
+  // A Raft peer stream has its own connection. An unauthorized one is closed at once.
+  let peerStream: ServerHttp2Stream | undefined;
   session.once("stream", (stream, headers) => {
-    if (headers[":path"] === RaftService.exchange.path) lane = stream;
+    if (headers[":path"] === RaftService.exchange.path) peerStream = stream;
   });
   watchSession(session, clock, {
     checkMs: 500,
     pingMs: 10_000,
     timeoutMs: 5000,
     windowBytes,
-    windowBytesMax: () => (lane?.writable === true ? entriesWindowBytes : 0),
+    windowBytesMax: () => (peerStream?.writable === true ? entriesWindowBytes : 0),
     isInUse: () => true,
     onDead: () => session.destroy(),
   });

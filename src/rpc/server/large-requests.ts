@@ -2,8 +2,8 @@
  * Limits the memory for the large requests of unary calls.
  *
  * A request can wait for the end of its stream and for a turn of the event loop before its handler
- * counts it. So it's counted here, from its last byte to the end of its call. While there is no
- * room, further ones are refused before they are put together.
+ * counts it. So it's counted here, from its last byte to the end of its call. At the limit, further
+ * requests are refused before they are assembled.
  */
 import { constants } from "node:http2";
 import type { ServerHttp2Stream } from "node:http2";

@@ -79,7 +79,8 @@ export function partialMessageInterceptor(
     }
     if (!method.responseStream) liftDeadlineAtAnswer(call);
     const { stream, decoder } = partsOf(call);
-    // Clients must not crowd out a leader's entries. The transport limits the number of its lanes.
+    // Clients must not crowd out a leader's entries. The transport limits the number of its
+    // streams.
     if (
       method.path !== RaftService.exchange.path &&
       stream !== undefined &&

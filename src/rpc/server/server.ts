@@ -169,7 +169,7 @@ export class RpcServer {
 
   /**
    * Stops the server. The health service answers NOT_SERVING, streams end with `unavailable`, and
-   * calls under way may finish. After `closeTimeoutMs`, or `withinMs` if that's less, the remaining
+   * calls in flight may finish. After `closeTimeoutMs`, or `withinMs` if that's less, the remaining
    * calls are cut off. It's safe to call this method again.
    */
   close(withinMs = Infinity): Promise<void> {

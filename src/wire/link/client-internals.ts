@@ -57,22 +57,24 @@ interface Channel {
 export function onTransport(
   report: (transport: Transport) => StreamInterceptor,
 ): (client: Client) => void {
-  const screens = new WeakMap<Transport, StreamInterceptor>();
-  const screenOf = ({ transport }: Subchannel): StreamInterceptor | undefined => {
+  const interceptors = new WeakMap<Transport, StreamInterceptor>();
+  const interceptorOf = ({ transport }: Subchannel): StreamInterceptor | undefined => {
     if (transport === null) return undefined;
-    if (!screens.has(transport)) screens.set(transport, report(transport));
-    return screens.get(transport);
+    if (!interceptors.has(transport)) interceptors.set(transport, report(transport));
+    return interceptors.get(transport);
   };
   return (client) => {
     const { pool } = (client.getChannel() as unknown as Channel).internalChannel.subchannelPool;
     for (const { subchannel } of Object.values(pool).flat()) {
       if (Object.hasOwn(subchannel, "createCall")) continue;
       // A subchannel gets its transport only after it has told its listeners that it is ready.
-      subchannel.addConnectivityStateListener(() => queueMicrotask(() => screenOf(subchannel)));
+      subchannel.addConnectivityStateListener(() =>
+        queueMicrotask(() => interceptorOf(subchannel)),
+      );
       const create = subchannel.createCall.bind(subchannel);
       subchannel.createCall = (metadata, host, method, listener, id) => {
         const start = (own: ExchangeListener): Exchange => create(metadata, host, method, own, id);
-        return screenOf(subchannel)?.(listener, start) ?? start(listener);
+        return interceptorOf(subchannel)?.(listener, start) ?? start(listener);
       };
     }
   };

@@ -1,8 +1,9 @@
 /**
- * Decides whether the answer to a late call may still be on its way over a thin link (ADR-0086).
+ * Decides whether to extend a call's deadline, because its answer may still be in transit over a
+ * slow link (ADR-0086).
  *
- * A connection to a load balancer moves although the call's node hangs. So the call's own bytes
- * must move, or pings must show that data is queued in front of them.
+ * A connection to a load balancer can have traffic even if the call's node hangs. So the call's own
+ * bytes must make progress, or pings must show that data is queued in front of them.
  */
 import type { Clock } from "../../common/clock.js";
 import type { LinkWatch } from "./link-watch.js";

@@ -2,12 +2,13 @@
  * Tells a dead HTTP/2 connection from a slow one, and fits its window to the link (ADR-0071). Both
  * ends of a gRPC connection have such a watch.
  *
- * On a thin link, a ping and its answer wait behind the data. So a connection is dead only if the
+ * On a slow link, a ping and its answer wait behind the data. So a connection is dead only if the
  * ping has no answer and nothing else moves either. A sender would hear nothing while its data is
- * under way, so the receiver sends receipts: it widens the connection's window by one byte, which
+ * in flight, so the receiver sends receipts: it widens the connection's window by one byte, which
  * every HTTP/2 peer accepts and none has to answer.
  *
- * Silence is counted in checks, not on the clock, so a pause of this process isn't the peer's.
+ * Idle time is counted in checks, not on the clock, so a pause of this process isn't blamed on the
+ * peer.
  *
  * Invariant: the window never shrinks, and grows only to what arrives in `backlogMsMax`.
  */

@@ -1,8 +1,8 @@
 /**
- * Puts a `LinkWatch` on an HTTP/2 session of Node.js.
+ * Attaches a `LinkWatch` to an HTTP/2 session of Node.js, to detect a dead connection.
  *
  * The counters come from a private field of the socket. Without it, only answers to pings count as
- * life, and windows don't grow.
+ * activity, and windows don't grow.
  */
 import type { Http2Session } from "node:http2";
 
