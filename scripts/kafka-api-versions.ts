@@ -1,6 +1,6 @@
 /**
- * Makes the table of APIs and versions in the guide for Kafka's clients, from the node's offer.
- * scripts/gen.ts uses it.
+ * Makes the table of APIs and versions in the guide for Kafka's clients, from the API versions that
+ * a node supports. scripts/gen.ts uses it.
  */
 import { readFileSync } from "node:fs";
 

@@ -1,5 +1,5 @@
 /**
- * Makes what follows from the option table in src/agent/options/option-table.ts: the tables in
+ * Generates two things from the option table in src/agent/options/option-table.ts: the tables in
  * docs/reference/options.md, and the options in the schema of the Helm chart's values.
  *
  * scripts/gen.ts uses it.

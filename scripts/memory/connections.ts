@@ -1,4 +1,4 @@
-/** Fills a node's limits on connections, streams, waiting calls and bytes under way. */
+/** Fills a node's limits on connections, streams, waiting calls and bytes in flight. */
 import { once } from "node:events";
 import { connect as connectHttp2 } from "node:http2";
 import type { ClientHttp2Session, ClientHttp2Stream } from "node:http2";

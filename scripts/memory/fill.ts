@@ -1,4 +1,4 @@
-/** What the rows of the memory table have in common. */
+/** Types and functions shared by the workloads that fill a node to one of its limits. */
 import { inParallel } from "../bench/loads/bulk.js";
 import type { Stage } from "./stage.js";
 

@@ -1,6 +1,7 @@
 /**
- * Fills the limits on dead jobs and on jobs behind others. Jobs have UUIDs as keys, and errors of
- * 100 characters. The manual advises twice the usual memory for so many failures.
+ * Fills the limits on dead jobs and on jobs that wait behind another of their key. Jobs have UUIDs
+ * as keys, and errors of 100 characters. The manual advises twice the usual memory for so many
+ * failures.
  */
 import { randomUUID } from "node:crypto";
 

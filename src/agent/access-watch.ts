@@ -2,10 +2,11 @@
  * Keeps access control up to date: reads the access file again, refreshes the keys of issuers, and
  * ends calls whose tokens have expired. A server loads this file only if it has an access file.
  *
- * The file is read by its path, because Kubernetes swaps a link. New content counts once two reads
- * agree, because half a file can be valid, and lack a limit.
+ * The file is read by its path, because Kubernetes swaps a link. New content applies once two reads
+ * agree, because a half-written file can be valid but lack a restriction.
  *
- * Invariants: a bad file changes no rights. A read that hangs doesn't keep tokens from expiring.
+ * Invariants: a bad file changes no permissions. A read that hangs doesn't keep tokens from
+ * expiring.
  */
 import { readFile, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
@@ -65,7 +66,7 @@ export class AccessWatch {
     return () => timer.cancel();
   }
 
-  /** Reads the file, unless a read is under way. Never rejects. */
+  /** Reads the file, unless a read is in flight. Never rejects. */
   async read(): Promise<void> {
     await (this.#reading ??= this.#read().finally(() => (this.#reading = undefined)));
   }

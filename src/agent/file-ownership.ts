@@ -1,6 +1,6 @@
 /**
  * Keeps a node's files usable for its user after root has written them (ADR-0089), and finds the
- * file that a node is denied. It never follows a link within a directory.
+ * file behind a permission error. It never follows a link within a directory.
  */
 import {
   accessSync,
@@ -35,12 +35,12 @@ export function intendedOwnerOf(path: string): Owner | undefined {
 }
 
 /** Hands over one of root's files. A file with a second name may be anybody's, so it stays. */
-export function transferOwnership(path: string, heir: Owner | undefined): void {
-  if (heir === undefined) return;
+export function transferOwnership(path: string, intendedOwner: Owner | undefined): void {
+  if (intendedOwner === undefined) return;
   try {
     const found = lstatSync(path);
     if (found.uid !== 0 || (found.nlink > 1 && !found.isDirectory())) return;
-    lchownSync(path, heir.uid, heir.gid);
+    lchownSync(path, intendedOwner.uid, intendedOwner.gid);
   } catch {
     // The file is gone, or its file system has fixed owners. A start that is denied says so.
   }
@@ -50,14 +50,14 @@ export function transferOwnership(path: string, heir: Owner | undefined): void {
 export async function preservingOwner<T>(directory: string, work: () => Promise<T>): Promise<T> {
   // The top of a mounted volume often belongs to root, so the identity's owner counts first.
   const identity = join(directory, "identity.json");
-  const [heir, created] = [intendedOwnerOf(identity), missingPaths(resolve(directory))];
+  const [intendedOwner, created] = [intendedOwnerOf(identity), missingPaths(resolve(directory))];
   try {
     return await work();
   } finally {
-    if (heir !== undefined && heir.uid !== 0) {
+    if (intendedOwner !== undefined && intendedOwner.uid !== 0) {
       // A mistyped path may lead to a directory with other files.
       const written = pathsIn(directory, existsSync(identity) ? nodeNames : /^lock$/);
-      for (const path of [...written, ...created]) transferOwnership(path, heir);
+      for (const path of [...written, ...created]) transferOwnership(path, intendedOwner);
     }
   }
 }

@@ -108,7 +108,7 @@ export async function startGateway(
   let closed: Promise<void> | undefined;
   const close = async (): Promise<void> => {
     stopWatching();
-    // Requests under way still need the connections to the members, so close HTTP first.
+    // Requests in flight still need the connections to the members, so close HTTP first.
     await http.close();
     stopAccess();
     await Promise.all([proxy.close(), served.close(), formerClosed, tracer?.close(lastSpansMs)]);

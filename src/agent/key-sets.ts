@@ -1,6 +1,7 @@
 /**
  * Reads an issuer's public keys, from an address or a file. Time and size are limited. A redirect
- * is never followed, because it could lead away from TLS. Errors quote neither place nor content.
+ * is never followed, because it could lead away from TLS. Errors never quote the location or the
+ * content.
  */
 import { createReadStream } from "node:fs";
 import { get as httpGet } from "node:http";

@@ -245,7 +245,7 @@ export class NodeCore {
   readonly #leaderZone: LeaderZone;
   readonly #watch: MembershipWatch;
   #repair: SegmentRepair | undefined;
-  #receiving: SnapshotReceiver | undefined;
+  #receiver: SnapshotReceiver | undefined;
   #scrub: Scrub | undefined;
   #trims: LogTrims | undefined;
   #compression: Compression | undefined;
@@ -327,7 +327,7 @@ export class NodeCore {
     });
     this.#watch = this.#openWatch();
     this.#leaderZone = this.#openLeaderZone();
-    this.snapshots = this.#snapshotSending();
+    this.snapshots = this.#snapshotSender();
     const { clock, transport, logger, options } = parts;
     this.#autopilot = new Autopilot({
       replica,
@@ -368,8 +368,8 @@ export class NodeCore {
 
   /** Starts the node. It joins a cluster, or makes sure that the members know its address. */
   start(): void {
-    this.#receiving = this.#snapshotReceiving();
-    this.replica.start(this.#receiving);
+    this.#receiver = this.#snapshotReceiver();
+    this.replica.start(this.#receiver);
     this.#autopilot.start();
     this.#leaderZone.start();
     this.#watch.start();
@@ -461,7 +461,7 @@ export class NodeCore {
       replica: this.replica,
       clock,
       confirm: async () => this.logs.confirm(),
-      shortage: () => this.#receiving?.shortage,
+      shortage: () => this.#receiver?.shortage,
     });
   }
 
@@ -545,7 +545,7 @@ export class NodeCore {
     });
   }
 
-  #snapshotSending(): SnapshotSender {
+  #snapshotSender(): SnapshotSender {
     const { clock, logger, observer, options } = this.#parts;
     return new SnapshotSender({
       clock,
@@ -561,7 +561,7 @@ export class NodeCore {
     });
   }
 
-  #snapshotReceiving(): SnapshotReceiver {
+  #snapshotReceiver(): SnapshotReceiver {
     const { directory, snapshots, self, clock, logger, observer } = this.#parts;
     const { replica } = this;
     return new SnapshotReceiver({

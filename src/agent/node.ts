@@ -67,7 +67,7 @@ import { lastSpansMs, openTracer } from "./tracer.js";
 /** All nodes of a process share it. */
 const readThread = /* @__PURE__ */ new ReadThread(systemClock);
 
-/** The share of the remaining shutdown time that each server may wait for calls under way. */
+/** The share of the remaining shutdown time that each server may wait for calls in flight. */
 const drainTimeShare = 0.5;
 
 interface Ports {
@@ -320,7 +320,7 @@ class Node implements StartedNode {
   async #replace(fault: unknown): Promise<void> {
     const { clock, random, resolve } = this.#ports;
     const { join } = this.#options;
-    const self = await this.#introduction();
+    const self = await this.#nodeInfo();
     const opened: GrpcPeerCalls[] = [];
     const peersOf = (clusterId: string): GrpcPeerCalls => {
       const peers = this.#openPeers(() => clusterId);
@@ -349,7 +349,7 @@ class Node implements StartedNode {
     });
     this.#directory = directory;
     this.#undo.push(async () => directory.close());
-    this.#self = { id: directory.identity.nodeId, ...(await this.#introduction()) };
+    this.#self = { id: directory.identity.nodeId, ...(await this.#nodeInfo()) };
     const transport = this.#openTransport();
     const metrics = new Metrics(
       () => ({
@@ -402,7 +402,7 @@ class Node implements StartedNode {
   }
 
   /** How others know this node, apart from its id. */
-  async #introduction(): Promise<Omit<NodeInfo, "id">> {
+  async #nodeInfo(): Promise<Omit<NodeInfo, "id">> {
     const { http, rpc, kafka } = await this.#addresses();
     const { nodeName, tag, advertiseHttpAddr, advertiseRpcAddr, advertiseKafkaAddr } =
       this.#options;
@@ -612,7 +612,7 @@ class Node implements StartedNode {
   }
 
   /**
-   * How long a server may wait for calls under way. Leaving the cluster may have taken most of the
+   * How long a server may wait for calls in flight. Leaving the cluster may have taken most of the
    * shutdown time, and closing the log and the checkpoint takes some too.
    */
   #drainMsMax(): number {

@@ -20,7 +20,10 @@ import { StartError } from "./start-error.js";
 
 export interface Security {
   readonly guard: AuthServices;
-  /** Keeps the rights up to date. Call it before a port opens. @returns A function that stops. */
+  /**
+   * Keeps the permissions up to date. Call it before a port opens.
+   * @returns A function that stops.
+   */
   readonly watchAccess: () => Promise<() => void>;
   readonly accessProblemCount: () => number;
   readonly accessFacts: () => AccessFacts | undefined;

@@ -1,6 +1,6 @@
 /**
  * The program behind `bin/proglog-node.js`. It runs the command line with the real process as its
- * surroundings, and ends the process with the exit code of the command.
+ * context, and ends the process with the exit code of the command.
  *
  * This module runs on import. It loads the agent only to start a node or a gateway, so that
  * `--help` and usage errors are fast.
@@ -65,7 +65,7 @@ function exit(code: number): void {
   systemClock.setTimer(lastOutputMs, end);
 }
 
-const surroundings: ProcessContext = {
+const context: ProcessContext = {
   env: process.env,
   hostname: hostname(),
   memoryBytes: containerMemoryBytes(),
@@ -115,4 +115,4 @@ hold.ref();
 
 // The exit code if the process ends before the command does.
 process.exitCode = 1;
-void runCommandLine(process.argv.slice(2), surroundings).then(exit);
+void runCommandLine(process.argv.slice(2), context).then(exit);

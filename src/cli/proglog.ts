@@ -1,6 +1,6 @@
 /**
  * The program behind `bin/proglog.js`. It runs the command line with the real process as its
- * surroundings, and ends the process with the exit code of the command.
+ * context, and ends the process with the exit code of the command.
  *
  * This module runs on import. It loads the client only to talk to a cluster, so that `--help`,
  * usage errors and completions are fast.
@@ -37,7 +37,7 @@ function complain(line: string): void {
  */
 let isCommand = false;
 
-const surroundings: ProglogContext = {
+const context: ProglogContext = {
   env: process.env,
   version: version(),
   hostname: hostname(),
@@ -85,7 +85,7 @@ hold.ref();
 
 // The exit code if the process ends before the command does.
 process.exitCode = exitCodes.couldNot;
-void runProglog(process.argv.slice(2), surroundings).then((code) => {
+void runProglog(process.argv.slice(2), context).then((code) => {
   process.exitCode = code;
   if (isCommand) process.exit();
   process.stdout.write("", () => {

@@ -1,7 +1,7 @@
 /**
- * Servers report here when they drop the parts of a request that is refused, or put together.
+ * Signals that a server has dropped a request's buffers, after refusing it or joining its chunks.
  * Hundreds of megabytes can arrive in one turn, so a process with a memory limit can't wait for a
- * timer to collect them.
+ * timer to trigger garbage collection.
  */
 import { channel, subscribe } from "node:diagnostics_channel";
 

@@ -1,6 +1,6 @@
 /**
- * A time limit for a large message. It measures silence, so it doesn't end a message whose bytes
- * are still arriving over a thin link.
+ * An idle timeout for large messages. It measures the time without data, so it doesn't abort a
+ * message that is still arriving over a slow link.
  */
 import type { Clock, Timer } from "./clock.js";
 

@@ -1,6 +1,6 @@
 /**
- * Overlaps independent calls, up to a limit. With hundreds of calls at once, each would wait so
- * long that the node seems to be down.
+ * Runs independent calls with limited concurrency. With hundreds of calls at once, each would wait
+ * so long that the node seems to be down.
  */
 
 /** Does some work for each item, a few at a time. Starts no more after a failure. */

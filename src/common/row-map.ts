@@ -1,6 +1,6 @@
 /**
- * A map of rows that lists them only once after each change. A checkpoint skips a table whose list
- * is the same array as last time.
+ * A map of rows that caches its array of rows until the next change. A checkpoint skips a table
+ * whose list is the same array as last time.
  */
 export class RowMap<Key, Row> extends Map<Key, Row> {
   #list: readonly Row[] | undefined;

@@ -1,10 +1,10 @@
 /**
- * A weighted FIFO semaphore. Its permits are called places, and each stands for a piece of work or
- * for a byte. Unlike a `Budget`, which refuses what exceeds its limit, it lets callers wait.
+ * A weighted FIFO semaphore. Each permit stands for a piece of work or for a byte. Unlike a
+ * `Budget`, which refuses what exceeds its limit, it lets callers wait.
  *
  * Invariants:
- * - Callers get their places in the order of their arrival, as soon as enough are free.
- * - A caller that needs more than `placesMax` gets its places when no place is taken.
+ * - Callers get their permits in the order of their arrival, as soon as enough are free.
+ * - A caller that needs more than `placesMax` gets its permits when none is taken.
  * - A caller whose wait fails holds nothing.
  */
 import { onAbort } from "./abort.js";
@@ -85,7 +85,7 @@ export class Semaphore {
     return release;
   }
 
-  /** Takes places if that needs no wait. */
+  /** Takes permits if that needs no wait. */
   tryTake(count: number): boolean {
     if (this.hasWaiters || !this.#fits(count)) return false;
     this.#takenCount += count;
@@ -93,7 +93,7 @@ export class Semaphore {
   }
 
   /**
-   * Takes places, which the caller returns with `give`. The signal only ends a wait.
+   * Takes permits, which the caller returns with `give`. The signal only ends a wait.
    *
    * @throws The signal's reason; the timeout's error; ProglogError `overloaded` if the line is
    *   full.
@@ -119,7 +119,7 @@ export class Semaphore {
       };
       const fail = (error: Error): void => {
         leave();
-        // The waiters behind this one may need fewer places, and fit now.
+        // The waiters behind this one may need fewer permits, and fit now.
         this.#serve();
         reject(error);
       };
@@ -136,7 +136,7 @@ export class Semaphore {
     this.#serve();
   }
 
-  /** Takes places at once, even beyond the limit and ahead of the line. */
+  /** Takes permits at once, even beyond the limit and ahead of the waiters. */
   force(count: number): void {
     this.#takenCount += count;
   }

@@ -1,6 +1,6 @@
 /**
- * A program can hold two copies of the library: the ES modules, and the CommonJS copy for loaders
- * such as Jest. Then each class exists twice, and `instanceof` would tell the two apart.
+ * Makes `instanceof` work across copies of the library. A program can load two: the ES modules, and
+ * the CommonJS copy for loaders such as Jest. Each class then exists twice.
  */
 
 /** Makes `instanceof kind` true for the instances of each copy that uses the same name. */

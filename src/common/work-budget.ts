@@ -5,7 +5,7 @@
  * the limit, hundreds of streams that send the same new record, or many old records, could delay
  * heartbeats until the cluster holds an election. A single stream hardly notices the limit.
  *
- * Each kind of work has a lane, so that a long line of one kind doesn't hold up another. A lane
+ * Each kind of work has a lane, so that a long queue of one kind doesn't hold up another. A lane
  * has a limit of its own, and the lanes with waiting callers share the total equally.
  *
  * Invariants: the callers of a lane continue in the order in which they asked. While anyone waits,

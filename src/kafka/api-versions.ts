@@ -53,10 +53,10 @@ const lastInRelease3: Readonly<Partial<Record<string, number>>> = {
  * while a member may run an older release, a node promises no more than that release, though it
  * still answers more.
  */
-function promised(offer: ApiVersionRanges, brokers: AdminParts["brokers"]): ApiVersionRanges {
-  if (brokers.refusesNewerGroups) return offer;
-  if (brokers.isUpgraded) return offer.filter(({ name }) => name !== consumerGroupHeartbeat.name);
-  return offer.flatMap((row) => {
+function promised(ranges: ApiVersionRanges, brokers: AdminParts["brokers"]): ApiVersionRanges {
+  if (brokers.refusesNewerGroups) return ranges;
+  if (brokers.isUpgraded) return ranges.filter(({ name }) => name !== consumerGroupHeartbeat.name);
+  return ranges.flatMap((row) => {
     const last = lastInRelease3[row.name];
     return last === undefined ? [] : [{ ...row, last }];
   });
@@ -72,6 +72,6 @@ export function supportedApis(
     ...groupApis(parts),
     consumerGroupHeartbeat,
   ].map(withRetriedCodes);
-  const own = sessionApis(apis, (offer) => promised(offer, parts.brokers));
+  const own = sessionApis(apis, (ranges) => promised(ranges, parts.brokers));
   return new Map([...apis, ...own].map((api) => [api.key, api]));
 }

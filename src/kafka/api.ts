@@ -1,5 +1,5 @@
 /**
- * What an API of Kafka's protocol is made of: the tables of its messages, and a handler. A handler
+ * Defines an API of Kafka's protocol: the schemas of its messages, and a handler. A handler
  * knows nothing about sockets, and a connection knows nothing about single APIs.
  */
 import type { Clock } from "../common/clock.js";
@@ -50,7 +50,7 @@ export interface ApiParts<Services> {
   readonly stopping: AbortSignal;
 }
 
-/** One request on its way. Its caller is known, and has at least the right `read`. */
+/** One request on its way. Its caller is known, and has at least the `read` permission. */
 export interface KafkaCall {
   readonly version: number;
   readonly clientId: string;

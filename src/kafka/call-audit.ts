@@ -1,8 +1,8 @@
 /**
  * What one Kafka request adds to the audit trail: its changes, and at most one refusal.
  *
- * Handlers also ask for rights to filter lists. So a request counts as refused only if its answer
- * says so.
+ * Handlers also check permissions to filter lists. So a request counts as refused only if its
+ * answer says so.
  */
 import { ProglogError } from "../common/errors.js";
 import type { Right } from "../security/access.js";
@@ -24,7 +24,7 @@ const unknowns: readonly number[] = [
   codes.unknownServerError,
 ];
 
-/** The right without which an API refuses a topic. The others mostly show less. */
+/** The permission without which an API refuses a topic. The others mostly show less. */
 const neededRights: Readonly<Record<string, Right>> = {
   Fetch: "read",
   ListOffsets: "read",
@@ -44,7 +44,7 @@ const neededRights: Readonly<Record<string, Right>> = {
 export class CallAudit {
   readonly #session: Session;
   readonly #operation: string;
-  /** Set once the handler has found that a right is missing. */
+  /** Set once the handler has found that a permission is missing. */
   #lacked: Omit<AuditEvent, "operation"> | undefined;
 
   constructor(session: Session, operation: string) {

@@ -55,7 +55,7 @@ const underwayMax = 128;
 const startBytes = 6;
 
 /** How long a connection may be in each state. */
-const patienceMs = {
+const timeoutsMs = {
   unknown: 10_000,
   /** The client has closed its side. Requests that it has sent, as with `acks=0`, still run. */
   halfClosed: 5000,
@@ -146,7 +146,7 @@ export class Connection {
     void this.#serve();
   }
 
-  /** Starts no more requests, ends the waits of those under way, and closes after their answers. */
+  /** Starts no more requests, ends the waits of those in flight, and closes after their answers. */
   stop(): void {
     this.#ending.abort(new ProglogError("unavailable", "The connection is closing."));
     this.#input.end();
@@ -160,7 +160,7 @@ export class Connection {
   /** Closes the connection if it has been in its state for too long. */
   check(nowMs: number): void {
     const { answerMemory } = this.#parts;
-    const { stalled, inTheWay } = patienceMs;
+    const { stalled, inTheWay } = timeoutsMs;
     const earnedMs = (1000 * this.#input.filledBytes) / bytesPerSecondMin;
     const receiving = this.#receiving && {
       ...this.#receiving,
@@ -170,7 +170,7 @@ export class Connection {
       sharedBytes > 0 && memory.isShort && nowMs - sinceMs > inTheWay;
     const holdsAnswers = [...this.#sending, ...this.#exchanges].some((one) => one.sharedBytes > 0);
     const sendMs = holdsAnswers && answerMemory.isShort ? inTheWay : stalled;
-    if (!this.#wasKnown && nowMs - this.#openedMs > patienceMs.unknown && !this.#session.isKnown) {
+    if (!this.#wasKnown && nowMs - this.#openedMs > timeoutsMs.unknown && !this.#session.isKnown) {
       this.fail("unauthenticated", this.#session.refusal);
     } else if (receiving && (nowMs - receiving.sinceMs > stalled || isInTheWay(receiving))) {
       this.fail("slow", "The client didn't finish sending its request in time.");
@@ -181,9 +181,9 @@ export class Connection {
       );
     } else if (this.#sending.length > 0 && nowMs - this.#sentMs > sendMs) {
       this.fail("slow", "The client isn't reading its responses.");
-    } else if (nowMs - this.#halfClosedMs > patienceMs.halfClosed) {
+    } else if (nowMs - this.#halfClosedMs > timeoutsMs.halfClosed) {
       this.destroy();
-    } else if (this.#exchanges.length === 0 && nowMs - this.#activeMs > patienceMs.idle) {
+    } else if (this.#exchanges.length === 0 && nowMs - this.#activeMs > timeoutsMs.idle) {
       this.destroy();
     }
   }

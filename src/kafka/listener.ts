@@ -60,7 +60,7 @@ export class KafkaListener {
   readonly #server: Server;
   readonly #tls: TlsListener;
   readonly #throttle: LogThrottle;
-  readonly #absence: Unavailability;
+  readonly #unavailability: Unavailability;
   readonly #connections = new Set<Connection>();
   readonly #stopping = new AbortController();
   #timer: Timer | undefined;
@@ -69,7 +69,7 @@ export class KafkaListener {
     const { clock, limits, tls, onRequest, sharedBytes } = parts;
     this.#parts = parts;
     this.#throttle = new LogThrottle(clock);
-    this.#absence = new Unavailability(parts, clock);
+    this.#unavailability = new Unavailability(parts, clock);
     const brokers = new Brokers(parts.members);
     const transport = tls === undefined ? "PLAINTEXT" : "SSL";
     const protocol = parts.access === undefined ? transport : `SASL_${transport}`;
@@ -127,7 +127,7 @@ export class KafkaListener {
     this.#check();
   }
 
-  /** Answers the requests under way, for at most `drainMsMax`, and closes all connections. */
+  /** Answers the requests in flight, for at most `drainMsMax`, and closes all connections. */
   async close(drainMsMax: number): Promise<void> {
     this.#timer?.cancel();
     this.#server.close();
@@ -143,7 +143,7 @@ export class KafkaListener {
 
   /** kafkajs tries its next address after a reset, but not after an orderly close. */
   #resetIfAbsent(socket: Socket): void {
-    if (!this.#absence.check()) return;
+    if (!this.#unavailability.check()) return;
     this.#report("unready", absentDetail, socket.remoteAddress ?? "unknown");
     socket.on("error", () => undefined).resetAndDestroy();
   }
@@ -159,7 +159,7 @@ export class KafkaListener {
   /** One timer serves all connections, so that requests don't need any. */
   #check(): void {
     const { clock } = this.#parts;
-    const isAbsent = this.#absence.check();
+    const isAbsent = this.#unavailability.check();
     for (const connection of this.#connections) {
       if (isAbsent) connection.fail("unready", absentDetail);
       else connection.check(clock.now());

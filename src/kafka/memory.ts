@@ -1,11 +1,11 @@
 /**
- * An amount of memory that all connections share. A caller waits in line if too little is left.
+ * A memory budget that all connections share. A caller waits in a queue if too little is left.
  *
- * Invariant: a holder never waits for more of the same memory, so the line always moves.
+ * Invariant: a holder never waits for more of the same memory, so the queue always moves.
  */
 import { Semaphore } from "../common/semaphore.js";
 
-/** Each place is a byte. The limit on connections bounds the line. */
+/** Each permit is a byte. The limit on connections bounds the queue. */
 export class SharedMemory extends Semaphore {
   readonly #bytesMax: number;
 

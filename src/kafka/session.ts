@@ -1,5 +1,5 @@
 /**
- * Who is at the other end of a connection, and the three APIs that work before that is known. A
+ * Authenticates a connection, and serves the three APIs that work before authentication. A
  * caller is known by its certificate, or by a token that it sends with SASL PLAIN or OAUTHBEARER.
  *
  * | API              | what its versions add                                          |
@@ -103,7 +103,7 @@ export class Session {
       this.isPutOff = refusal.retryable;
       return this.isPutOff ? "accepted" : "refused";
     }
-    // Even the right `read` can join a group and commit its offsets.
+    // Even the `read` permission can join a group and commit its offsets.
     if (isNarrowed) {
       return this.#refuse(
         `The Kafka port doesn't accept a token that has the "proglog" claim or is ` +
@@ -220,7 +220,7 @@ export type ApiVersionRanges = readonly {
 /** The APIs of sessions. ApiVersions offers them and `others`, as far as `promised` keeps them. */
 export function sessionApis(
   others: readonly Tables[],
-  promised: (offer: ApiVersionRanges) => ApiVersionRanges,
+  promised: (supported: ApiVersionRanges) => ApiVersionRanges,
 ): readonly SessionApi[] {
   const apiVersions = sessionApi({
     key: apiVersionsKey,
@@ -235,11 +235,11 @@ export function sessionApis(
     }),
     greet: (_request, _session, version) => ({
       errorCode: version <= 3 ? codes.none : codes.unsupportedVersion,
-      apis: promised(offer),
+      apis: promised(supported),
     }),
   });
   const own = [apiVersions, saslHandshake, saslAuthenticate];
-  const offer: ApiVersionRanges = [...own, ...others]
+  const supported: ApiVersionRanges = [...own, ...others]
     .map(({ key, name, versions: [first, last] }) => ({ key, name, first, last }))
     .sort((one, other) => one.key - other.key);
   return own;

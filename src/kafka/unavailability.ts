@@ -3,7 +3,7 @@
  *
  * Clients keep asking the broker that they are connected to, for as long as it answers. So a node
  * that is cut off, removed or far behind must look like a broker that is down. An ordinary election
- * must not count, and a leader is absent only if it's outvoted.
+ * must not count, and a leader is unavailable only if it's outvoted.
  */
 import type { Clock } from "../common/clock.js";
 
@@ -15,9 +15,9 @@ export interface UnavailabilitySources {
   readonly electionTimeoutMs: number;
 }
 
-const patienceMsMin = 2000;
+const graceMsMin = 2000;
 /** An election whose first round fails takes up to this many timeouts more. */
-const patienceTimeouts = 2;
+const graceTimeouts = 2;
 
 export class Unavailability {
   readonly #sources: UnavailabilitySources;
@@ -36,7 +36,7 @@ export class Unavailability {
     if (isOutvoted()) return true;
     const nowMs = this.#clock.now();
     this.#sinceMs = isInTouch() ? undefined : (this.#sinceMs ?? nowMs);
-    const patienceMs = Math.max(patienceMsMin, patienceTimeouts * electionTimeoutMs);
-    return nowMs - (this.#sinceMs ?? nowMs) >= patienceMs;
+    const graceMs = Math.max(graceMsMin, graceTimeouts * electionTimeoutMs);
+    return nowMs - (this.#sinceMs ?? nowMs) >= graceMs;
   }
 }

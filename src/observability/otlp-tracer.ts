@@ -63,7 +63,7 @@ const notRecorded = SamplingDecision.NOT_RECORD;
 
 /** Maximum number of sampling decisions that are made in one batch. */
 const drawsMax = 256;
-/** Maximum number of requests to the collector that are under way. */
+/** Maximum number of requests to the collector that are in flight. */
 const exportsMax = 30;
 /** How far the wall clock may fall behind the monotonic one before `#wallMs` is corrected. */
 const driftMsMax = 2;

@@ -35,7 +35,7 @@ export function yieldTurn(state: RaftState, preCandidate: NodeId): void {
   state.preVotes.clear();
 }
 
-/** For how long the leader may be silent before this node stops being loyal to it. */
+/** For how long the leader may be silent before this node gives up leader stickiness. */
 export function leaderSilenceTicks(state: RaftState): number {
   if (state.earlyCampaignTick === undefined) return state.options.electionTicks;
   return Math.ceil(1.25 * intervalTicks(state));

@@ -23,8 +23,8 @@ import type { RaftState } from "./state.js";
 import { checkStickyVoters } from "./sticky-voters.js";
 
 /**
- * Leader stickiness. A node is "loyal" if it is the leader, or has recently heard from a leader
- * that it doesn't want to replace. A loyal node doesn't vote for other nodes.
+ * Leader stickiness. A node is "sticky" if it is the leader, or has recently heard from a leader
+ * that it doesn't want to replace. A sticky node doesn't vote for other nodes.
  */
 export function isSticky(state: RaftState): boolean {
   return state.role === "leader" || (hearsLeader(state) && !wantsOtherLeader(state));

@@ -120,8 +120,8 @@ export function hearLeader(state: RaftState): void {
 
 /** Follower: true if this node has been fit for a while, and its leader has been failing. */
 export function wantsOtherLeader(state: RaftState): boolean {
-  const loyalTicks = timeouts.loyalty * state.options.electionTicks;
-  return state.isLeaderFailing && state.tickCount - state.loyalTick > loyalTicks;
+  const stickyTicks = timeouts.loyalty * state.options.electionTicks;
+  return state.isLeaderFailing && state.tickCount - state.loyalTick > stickyTicks;
 }
 
 /** Leader: true if the member lacks entries, and has stored none for an election timeout. */

@@ -447,7 +447,7 @@ export class Raft {
    * A higher term makes this node a follower before it handles the message (Raft §5.1).
    *
    * There are two exceptions. A pre-vote request, or a response that grants it, names a term that
-   * nobody has entered yet. And a vote request is ignored while this node leads or is loyal to a
+   * nobody has entered yet. And a vote request is ignored while this node leads or sticks to a
    * leader, unless the request belongs to a transfer (thesis §4.2.3). Otherwise, a node that was
    * removed or cut off could depose the leader.
    *

@@ -1,7 +1,7 @@
 /**
  * Makes a failing leader (fitness.ts) step down by itself if its followers can't vote it out (rule
- * R-E13). That happens if a voter stays "loyal": it refuses to vote for another node as long as it
- * hears the leader (election.ts). Two kinds of voters stay loyal to a failing leader:
+ * R-E13). That happens if a voter stays "sticky": it refuses to vote for another node as long as it
+ * hears the leader (election.ts). Two kinds of voters stick to a failing leader:
  *
  * - Voters that run a release before 0.9.0.
  * - Unfit voters. They may still be able to store entries, so they can be better off than a leader
@@ -28,7 +28,7 @@ const patience = 2;
 function staysLoyal(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
   // Consider every voter that has answered in this term, even if it is silent now. It may still
-  // receive this leader's messages, and so stay loyal.
+  // receive this leader's messages, and so stay sticky.
   if (progress?.hasAnswered !== true) return false;
   if (progress.fitness === undefined) return true;
   const servesNothing = state.fitness === "disk-full" || state.fitness === "writes-stuck";
@@ -71,7 +71,7 @@ function couldOthersServe(state: RaftState): boolean {
 }
 
 /**
- * Leader: steps down if it is failing, a voter stays loyal, and the other voters could serve
+ * Leader: steps down if it is failing, a voter stays sticky, and the other voters could serve
  * without it. Called at each tick, after `checkFitness`.
  */
 export function checkStickyVoters(state: RaftState): void {

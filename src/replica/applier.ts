@@ -32,7 +32,7 @@ export interface ApplierParts {
   readonly onFailed: (error: Error) => void;
 }
 
-const roomRetryMs = 10;
+const spaceRetryMs = 10;
 const readBytesMax = 1024 * 1024;
 
 export class Applier {
@@ -106,7 +106,7 @@ export class Applier {
         break;
       }
       if (this.#parts.admits?.(entry) === false) {
-        this.#applyLater(roomRetryMs);
+        this.#applyLater(spaceRetryMs);
         break;
       }
       this.#read.pop();

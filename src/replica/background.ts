@@ -112,13 +112,13 @@ export class Task {
   /**
    * Runs `step` repeatedly until the task stops. Resolves after the last step, and never rejects.
    */
-  async periodic(pace: TaskInterval, step: Step): Promise<void> {
+  async periodic(interval: TaskInterval, step: Step): Promise<void> {
     const { clock } = this.#parts;
-    const { intervalMs, retry = { firstMs: intervalMs, maxMs: intervalMs } } = pace;
+    const { intervalMs, retry = { firstMs: intervalMs, maxMs: intervalMs } } = interval;
     const routine = { setTimer: setRoutineTimer.bind(undefined, clock) };
-    let pauseMs = pace.startsAtOnce === true ? undefined : intervalMs;
+    let pauseMs = interval.startsAtOnce === true ? undefined : intervalMs;
     while (!this.isStopped) {
-      const timers = pace.isPunctual?.() === true ? clock : routine;
+      const timers = interval.isPunctual?.() === true ? clock : routine;
       try {
         if (pauseMs !== undefined) await sleep(timers, pauseMs, this.#options.signal);
         if (this.isStopped) return;

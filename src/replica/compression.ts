@@ -143,7 +143,7 @@ export class Compression {
     const commitLog = logs.at(ref.log);
     if (await commitLog.isCompressed(ref.baseOffset)) return;
     let [checksum, storedBytes] = [0, 0];
-    await logs.at(ref.log).replaceSegment(ref, async (draft, stopped) => {
+    await logs.at(ref.log).replaceSegment(ref, async (tempFile, stopped) => {
       const signal = AbortSignal.any([stopped, this.#parts.signal]);
       const read = async (position: number, bytes: number): Promise<Buffer> => {
         await this.#rateLimit.spend(bytes, signal);
@@ -152,7 +152,7 @@ export class Compression {
         checksum = crc32(plain, checksum);
         return plain;
       };
-      storedBytes = await writeCompressed(draft, { bytes: ref.bytes, read, compress });
+      storedBytes = await writeCompressed(tempFile, { bytes: ref.bytes, read, compress });
       if (checksum === ref.checksum) return undefined;
       // This starts the repair.
       throw (await commitLog.findDamage(ref.baseOffset)) ?? new Error("the segment has changed");

@@ -186,7 +186,7 @@ export class ReplicaLoop {
         this.dispatch({ type: "compact", index });
       },
     });
-    this.installing = this.#makeInstalling();
+    this.installing = this.#makeInstaller();
     this.keptStates = new RetainedStates({
       clock: parts.clock,
       lane: parts.budget.lane("background"),
@@ -228,7 +228,7 @@ export class ReplicaLoop {
     });
   }
 
-  #makeInstalling(): SnapshotInstaller {
+  #makeInstaller(): SnapshotInstaller {
     return new SnapshotInstaller({
       ...this.#parts,
       applier: this.applier,
@@ -272,13 +272,13 @@ export class ReplicaLoop {
     });
     this.followConfiguration();
     const pauseTicks = options.electionTicks / 2;
-    const diskTest = new DiskProbe({ raftLog, diskWatch: this.diskWatch, pauseTicks });
+    const diskProbe = new DiskProbe({ raftLog, diskWatch: this.diskWatch, pauseTicks });
     const tick = (): void => {
       if (this.#isStopped) return;
       this.#timer = setRoutineTimer(clock, options.tickMs, tick);
       const readTicks = disk.readAges.tick();
       this.dispatch({ type: "tick", isFull: this.#spareBytes === 0, readTicks });
-      diskTest.tick(this.raft.isLeaderFailing);
+      diskProbe.tick(this.raft.isLeaderFailing);
       this.#outbox.tick();
       const isExcused = raftLog.isFull || this.installing.isBusy;
       this.diskPace.tick(isExcused ? 0 : this.raft.unsyncedTicks, logs.isDiskBehind);

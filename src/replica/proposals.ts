@@ -546,10 +546,10 @@ export function dropAnswer({ parts }: AtomicAppend, drop: AtomicDrop): Appended 
 }
 
 /** The result of an append whose sequence isn't its producer's next one, such as a duplicate. */
-export function duplicateAnswer(repeat: SequenceFault): Appended | ProglogError {
-  switch (repeat.type) {
+export function duplicateAnswer(fault: SequenceFault): Appended | ProglogError {
+  switch (fault.type) {
     case "duplicate": {
-      const { offset, count, timestampMs } = repeat.original;
+      const { offset, count, timestampMs } = fault.original;
       return { offset, count, timestampMs, isDuplicate: true };
     }
     case "out-of-sequence":
@@ -558,7 +558,7 @@ export function duplicateAnswer(repeat: SequenceFault): Appended | ProglogError 
         "The append is out of order: it doesn't have the producer's next sequence.",
         {
           outcome: "not_applied",
-          fields: { nextSequence: repeat.nextSequence },
+          fields: { nextSequence: fault.nextSequence },
         },
       );
     case "void":
@@ -567,14 +567,14 @@ export function duplicateAnswer(repeat: SequenceFault): Appended | ProglogError 
         "A client has already been told that this sequence will never be applied.",
       );
     case "too-old": {
-      const rest = repeat.mayBeApplied
+      const rest = fault.mayBeApplied
         ? "The cluster no longer remembers whether this sequence was applied."
         : "This sequence was skipped, and can't be applied any more.";
       return new ProglogError(
         "sequence-too-old",
         `The producer has used later sequences. ${rest}`,
         {
-          outcome: repeat.mayBeApplied ? "unknown" : "not_applied",
+          outcome: fault.mayBeApplied ? "unknown" : "not_applied",
         },
       );
     }
@@ -582,7 +582,7 @@ export function duplicateAnswer(repeat: SequenceFault): Appended | ProglogError 
       return new ProglogError(
         "sequence-too-old",
         "The cluster may have forgotten this producer. An earlier attempt may have been applied.",
-        { outcome: "unknown", fields: { position: repeat.position } },
+        { outcome: "unknown", fields: { position: fault.position } },
       );
   }
 }

@@ -116,10 +116,11 @@ export class ReplicaDisk {
     // apply a later trim to free space.
     const beyondReserve = rewriteMargin * bytes - options.diskFreeBytesMin;
     if (!this.isLow && this.#loop.raft.blockingVoters(() => beyondReserve).length > 0) return false;
-    const hasRoom = async (): Promise<boolean> => (await disk.freeBytes()) >= rewriteMargin * bytes;
-    if (this.#loop.rewriteRoom.fits(bytes) && (await hasRoom())) return true;
+    const hasSpace = async (): Promise<boolean> =>
+      (await disk.freeBytes()) >= rewriteMargin * bytes;
+    if (this.#loop.rewriteRoom.fits(bytes) && (await hasSpace())) return true;
     if (logs.hasTrimmed && !this.#loop.isStopped) await this.#loop.checkpointer.tidy();
-    return hasRoom();
+    return hasSpace();
   }
 
   /** This node's progress in wiping removed records from its disk. @throws DiskError */

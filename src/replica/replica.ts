@@ -92,9 +92,9 @@ export class Replica {
   readonly background: Background;
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
-  readonly #leading: LeaderTasks;
+  readonly #leaderTasks: LeaderTasks;
   readonly #wiper: DiskWiper;
-  readonly #pace: ProposalBatcher;
+  readonly #batcher: ProposalBatcher;
   /** The number of table changes that are waiting for their result. */
   #changeCount = 0;
   /** The number of appends that have arrived since the last proposal. */
@@ -140,15 +140,15 @@ export class Replica {
     this.times = new SegmentTimes({ ...parts, background: this.background });
     this.#wiper = new DiskWiper(parts, this.#loop, this.keys);
     this.disk = new ReplicaDisk(parts, this.#loop, this.#wiper);
-    this.#leading = new LeaderTasks(() =>
+    this.#leaderTasks = new LeaderTasks(() =>
       this.isLeader && this.hasAppliedInTerm && !this.serving.isOutvoted ? this.term : undefined,
     );
     // These listeners are registered first, so that leader-only work has already started or stopped
     // when the other listeners run.
-    this.onChange(() => this.#leading.follow());
-    this.onApplied(() => this.#leading.follow());
-    this.#pace = new ProposalBatcher(parts.clock, () => this.#hasBacklog());
-    this.onApplied(() => this.#pace.follow());
+    this.onChange(() => this.#leaderTasks.follow());
+    this.onApplied(() => this.#leaderTasks.follow());
+    this.#batcher = new ProposalBatcher(parts.clock, () => this.#hasBacklog());
+    this.onApplied(() => this.#batcher.follow());
   }
 
   #hasBacklog(): boolean {
@@ -166,7 +166,7 @@ export class Replica {
 
   #stopServing(): void {
     this.#loop.installing.refuse();
-    this.#leading.follow();
+    this.#leaderTasks.follow();
     for (const waiting of [...this.#loop.logListeners.values()])
       for (const tell of [...waiting]) tell();
   }
@@ -328,7 +328,7 @@ export class Replica {
    * @returns A function that ends the work permanently.
    */
   whileLeading(work: LeaderWork): () => void {
-    return this.#leading.add(work);
+    return this.#leaderTasks.add(work);
   }
 
   /** Calls back when role, term, leader or members change. */
@@ -386,8 +386,8 @@ export class Replica {
     this.#appendsSinceProposal += 1;
     if (!isFirst) return;
     const go = (): void => this.#proposeWaiting();
-    if (isAlone && this.#canProposeImmediately && !this.#pace.isHolding) process.nextTick(go);
-    else this.#pace.add(go);
+    if (isAlone && this.#canProposeImmediately && !this.#batcher.isHolding) process.nextTick(go);
+    else this.#batcher.add(go);
   }
 
   #appendRefusal(): ProglogError | undefined {
@@ -561,7 +561,7 @@ export class Replica {
         }
       };
       const applied: Batch["applied"] = new Promise((resolve) =>
-        this.#pace.add(() => resolve(propose())),
+        this.#batcher.add(() => resolve(propose())),
       );
       batch = { changes, applied, weight: 0 };
       this.#batches.set(name, batch);
@@ -584,7 +584,7 @@ export class Replica {
   /** @returns What was applied, if the request was an entry. */
   async #request(event: (id: number) => Event): Promise<Applied | undefined> {
     // Propose any delayed writes first, so that this request doesn't overtake them.
-    this.#pace.release();
+    this.#batcher.release();
     if (this.#loop.isStopped) throw new ProglogError("unavailable", "The node is stopping.");
     return new Promise((resolve, reject) => {
       const id = this.#loop.changes.add((result) => {
@@ -613,7 +613,7 @@ export class Replica {
   /** Stops: takes a last checkpoint and closes both logs. The transport belongs to the caller. */
   async close(): Promise<void> {
     const { clock, logs, logger, options } = this.#parts;
-    this.#pace.release();
+    this.#batcher.release();
     const timer = clock.setTimer(options.closeMsMax, () => {
       logger.info({}, "stop-hurried");
       logs.hurry();

@@ -1,6 +1,6 @@
 /**
  * Keeps this node's state as of certain entries, so that members can compare it at the same entry
- * while they go on applying (ADR-0056). A kept state shares its rows with the tables.
+ * while they go on applying (ADR-0056). A retained state shares its rows with the tables.
  *
  * Invariant: a state is taken right after its entry, never while a snapshot is being installed.
  */

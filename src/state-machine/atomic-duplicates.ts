@@ -17,16 +17,16 @@ export type AtomicDuplicate =
 /** @returns undefined if the append is new. */
 export function atomicDuplicateOf<Part extends { readonly count: number }>(
   parts: readonly Part[],
-  repeatOf: (part: Part) => SequenceFault | undefined,
+  faultOf: (part: Part) => SequenceFault | undefined,
 ): AtomicDuplicate | undefined {
-  const repeats = parts.map(repeatOf);
-  const originals = repeats.map((one) => (one?.type === "duplicate" ? one.original : undefined));
+  const faults = parts.map(faultOf);
+  const originals = faults.map((one) => (one?.type === "duplicate" ? one.original : undefined));
   const known = originals.findIndex((original) => original !== undefined);
   if (known >= 0) {
     const isWhole = parts.every(({ count }, at) => count === 0 || originals[at] !== undefined);
     return isWhole ? { type: "whole", originals } : { type: "partial", part: known };
   }
-  for (const [part, why] of repeats.entries()) {
+  for (const [part, why] of faults.entries()) {
     if (why !== undefined) return { type: "refused", part, why };
   }
   return undefined;

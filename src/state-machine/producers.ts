@@ -133,7 +133,7 @@ export type Verdict = "new" | "too-old" | RememberedAppend;
 /**
  * What happened to an append:
  *
- * - its place, if it is in the log
+ * - its position, if it is in the log
  * - `never`: it isn't in the log and never will be
  * - `open`: it isn't in the log yet, but may still get there
  * - `forgotten`: it is too old to tell

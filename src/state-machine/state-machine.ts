@@ -331,10 +331,10 @@ export class StateMachine {
    */
   repeatOf(producer: ProducerSequence, log: number): SequenceFault | undefined {
     const { position } = this;
-    return this.#repeatOf(producerIn(log, producer), { position, isVoid: false });
+    return this.#sequenceFaultOf(producerIn(log, producer), { position, isVoid: false });
   }
 
-  #repeatOf(
+  #sequenceFaultOf(
     producer: ProducerSequence,
     { position, isVoid }: { readonly position: number; readonly isVoid: boolean },
   ): SequenceFault | undefined {
@@ -576,11 +576,11 @@ export class StateMachine {
    */
   #appendAll(decoded: readonly DecodedPart[], term: number): Applied {
     const parts = decoded.map((part) => ({ terms: decodeConditions(part.conditions)[0], ...part }));
-    const repeat = atomicDuplicateOf(
+    const sequenceFault = atomicDuplicateOf(
       parts,
       ({ log, terms }) => terms?.producer && this.repeatOf(terms.producer, log),
     );
-    if (repeat !== undefined) return { parts: [], drop: repeat };
+    if (sequenceFault !== undefined) return { parts: [], drop: sequenceFault };
     const gone = parts.findIndex(({ log }) => !this.#logs.has(log));
     if (gone >= 0) return { parts: [], drop: { type: "gone", part: gone } };
     for (const [part, { log, terms }] of parts.entries()) {
@@ -704,8 +704,9 @@ export class StateMachine {
     const producer = condition.producer && producerIn(part.log, condition.producer);
     // A retry gets the same answer as the first time, even if its condition is no longer met.
     const terms = { position: position ?? offset, isVoid: condition.count === 0 };
-    const repeat = producer === undefined ? undefined : this.#repeatOf(producer, terms);
-    if (repeat !== undefined) return repeat;
+    const sequenceFault =
+      producer === undefined ? undefined : this.#sequenceFaultOf(producer, terms);
+    if (sequenceFault !== undefined) return sequenceFault;
     if (producer && this.#producers.leavesGap(producer, (other) => !this.#logs.has(other))) {
       return { type: "out-of-sequence", nextSequence: this.#producers.nextSequence(producer.id) };
     }

@@ -3,7 +3,7 @@
  * function that runs a job, or the body of a loop that follows the log.
  *
  * Nothing shows what a promise waits for. So a handler counts as waiting for real I/O if it has no
- * call to the cluster under way, and has started something real, such as a read or a timer. A query
+ * call to the cluster in flight, and has started something real, such as a read or a timer. A query
  * on an open connection starts nothing, so it also counts if the process has sent bytes since the
  * handler started. An idle connection never counts. A message to a thread counts like a query.
  *
@@ -16,7 +16,7 @@ import { outsideTransactions } from "../client/core/transactions/stray-writes.js
 import { watchMessages } from "./thread-messages.js";
 
 interface Handler {
-  /** Its calls to the cluster that are under way. */
+  /** Its calls to the cluster that are in flight. */
   callCount: number;
   hasRealWork: boolean;
   /** The bytes that each connection had sent when it started. */

@@ -1,6 +1,7 @@
 /**
- * Decides when a test's cluster rests. Nearly all events of an idle cluster are heartbeats and
- * regular checks, which find nothing. At rest they run slower, so a long time passes quickly.
+ * Decides when a test's cluster is in idle mode, or "at rest". Nearly all events of an idle cluster
+ * are heartbeats and regular checks, which find nothing. At rest they run slower, so a long time
+ * passes quickly.
  *
  * Invariants: no clock is moved or held back, and only routine timers (common/clock.ts) are late. A
  * cluster doesn't rest while a fault lasts, so a test never misses the reaction to a fault.

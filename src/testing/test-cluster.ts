@@ -127,7 +127,7 @@ export class TestCluster implements AsyncDisposable {
   readonly #time: VirtualTime;
   readonly #clockStepsMs = new Map<string, number>();
   readonly #network: SimulatedNetwork;
-  readonly #rest: IdleMode;
+  readonly #idleMode: IdleMode;
   readonly #heartbeatMs: number;
   #isCut = false;
   readonly #clients = new Set<TestClient>();
@@ -214,12 +214,12 @@ export class TestCluster implements AsyncDisposable {
     const { simulation } = this.#time;
     const { heartbeatMs, electionTimeoutMs } = nodeOptions(given, "n1");
     this.#heartbeatMs = heartbeatMs;
-    this.#rest = new IdleMode({
+    this.#idleMode = new IdleMode({
       simulation,
       awakeMs: Math.max(awakeMsMin, 10 * electionTimeoutMs),
       settledMembers: () => this.#settledMembers(),
     });
-    simulation.slowdown = () => this.#rest.slowdown();
+    simulation.slowdown = () => this.#idleMode.slowdown();
     this.#network = new SimulatedNetwork(simulation, this.#random("network"));
     this.network(options.network ?? {});
     this.#network.observer = {
@@ -346,7 +346,7 @@ export class TestCluster implements AsyncDisposable {
         servers: this.nodes.map((node) => node.rpcAddr),
         onClose: () => this.#clients.delete(client),
         // While no log has a retention, its checks are routine.
-        onPutLog: () => this.#rest.wake(),
+        onPutLog: () => this.#idleMode.wake(),
       },
       options,
     );
@@ -414,7 +414,7 @@ export class TestCluster implements AsyncDisposable {
     }
     if (rates.some((rate) => !(rate >= 0 && rate <= 1)))
       throw this.#error("lossRate and duplicateRate must be from 0 to 1");
-    this.#rest.wake();
+    this.#idleMode.wake();
     this.#time.disturb();
     this.#network.faults = {
       ...goodLink,
@@ -543,7 +543,7 @@ export class TestCluster implements AsyncDisposable {
 
   #note(node: string, what: string): void {
     const at = `${(this.nowMs / 1000).toFixed(4)} s`;
-    this.#rest.wake();
+    this.#idleMode.wake();
     this.#mix(crc32(node + what));
     this.#events.push(`${at.padStart(12)}  ${node.padEnd(3)} ${what}`.slice(0, eventLengthMax));
     if (this.#events.length >= 2 * eventsKept) this.#events = this.#events.slice(-eventsKept);

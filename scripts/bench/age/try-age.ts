@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- --set age`: a cluster with full tables takes turns with a fresh one, and a
- * client makes two million calls. Each cluster has one node, because every node has all tables.
+ * `npm run bench -- --set age`: compares a cluster whose tables are full with a fresh one, and has
+ * a client make two million calls. Each cluster has one node, because every node has all tables.
  */
 import { fillLogs, measureRow } from "../clients/measure-row.js";
 import { namesIn, rowsOf, smallCalls } from "../clients/rows.js";

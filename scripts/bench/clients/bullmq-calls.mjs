@@ -1,4 +1,4 @@
-/** The row of jobs on BullMQ. Apart from its concurrency, each worker has the default options. */
+/** The job benchmark on BullMQ. Workers use the default options, apart from their concurrency. */
 import { loadPeerPackage } from "../peers/load-package.mjs";
 import { inBatches, newName, settings, spareJobsPerCaller, value } from "./workload.mjs";
 

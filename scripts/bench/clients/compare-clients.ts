@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- --against` and `--clients`: this build takes turns with another build or with a
- * peer, or runs alone. Each round starts new processes, and measures all rows on them.
+ * `npm run bench -- --against` and `--clients`: benchmarks this build alone, or alternating with
+ * another build or another system. Each round starts new processes, and measures all rows on them.
  */
 import type { BenchOptions } from "../options.js";
 import { resultOf, resultTables } from "../paired/figures.js";

@@ -1,6 +1,7 @@
 /**
- * The rows on etcd. They make unary gRPC calls with Node's own HTTP/2, and don't decode answers.
- * A general gRPC client would take more of the processors, which the servers share with it.
+ * The benchmark cases (rows.ts) for etcd. They make unary gRPC calls with Node's own HTTP/2, and
+ * don't decode answers. A general gRPC client would use more of the CPU, which the servers share
+ * with it.
  */
 import { connect as connectHttp2 } from "node:http2";
 

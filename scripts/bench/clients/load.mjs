@@ -1,4 +1,4 @@
-/** The callers of one row. A call that fails ends the program, so no figure counts failures. */
+/** Generates one benchmark case's load. A failed call ends the program, so it's never counted. */
 import { EventEmitter, on } from "node:events";
 import { performance } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";

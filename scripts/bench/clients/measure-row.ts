@@ -1,4 +1,4 @@
-/** Measures one row on running systems: starts its clients, warms them up, and takes the slices. */
+/** Runs one benchmark case on running systems: starts its clients, warms up, and measures. */
 import type { BenchOptions } from "../options.js";
 import { ratioText, resultOf, valuesText } from "../paired/figures.js";
 import { processorClock } from "../paired/processor-clock.js";

@@ -1,4 +1,4 @@
-/** The rows on proglog, through the client of the checkout whose nodes run. */
+/** The benchmark cases (rows.ts) for proglog. The client is from the same checkout as the nodes. */
 import { rejects } from "node:assert/strict";
 import { connect as connectSocket } from "node:net";
 import { pathToFileURL } from "node:url";

@@ -1,4 +1,4 @@
-/** The rows of the paired benchmark. The files `*-calls.mjs` make their calls. */
+/** The cases of the paired benchmark, called rows. The files `*-calls.mjs` make their calls. */
 import { floorMsOf, floors, roundTripsMs } from "../cloud/floors.js";
 
 export interface Shape {

@@ -1,4 +1,4 @@
-/** The systems that take turns: their servers, and the program with their clients. */
+/** Starts each side of a comparison: a system's servers, and the process that runs its clients. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 

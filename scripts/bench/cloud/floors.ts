@@ -1,4 +1,4 @@
-/** The delays of `--cloud`, and how many of them each call must wait for, one after the other. */
+/** The minimum latency of each call under `--cloud`, in sequential syncs and round trips. */
 
 export const syncMs = 2;
 export const roundTripsMs = { zones: 2, regions: 40 };

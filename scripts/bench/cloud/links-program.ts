@@ -1,4 +1,4 @@
-/** Runs links in a process of their own, so that a busy client doesn't make them longer. */
+/** Runs the proxies that add network latency in their own process, so a busy client adds none. */
 import { longLink } from "../../../test/support/cluster/long-link.js";
 
 const shape = { roundTripMs: Number(process.argv[2]) };

@@ -1,4 +1,4 @@
-/** What `--cloud` measures, and the least that each call must wait for. */
+/** The calls that `--cloud` measures, and the minimum latency of each. */
 import { randomBytes } from "node:crypto";
 
 import type { Client } from "../../../src/index.js";

@@ -1,4 +1,4 @@
-/** Three servers with slow syncs, and a long link from each to the others and to the client. */
+/** Starts three servers with slow syncs, and with network latency to each other and the client. */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

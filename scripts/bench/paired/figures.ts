@@ -1,4 +1,4 @@
-/** Turns the slices of a row into figures, their ratios, and tables. */
+/** Turns the measurements of a benchmark case (slices.ts) into figures, ratios and tables. */
 import { markdownTable } from "../markdown-table.js";
 import type { Column } from "../markdown-table.js";
 import { roles } from "./slices.js";

@@ -1,5 +1,5 @@
 /**
- * Lets two systems take turns in short slices, so that both meet the same machine.
+ * Alternates between two systems in short runs, called slices, so both see the same machine load.
  *
  * - Both make the same number of calls, so their code is equally warm and their data as large.
  * - A side's processor time also counts while it waits. So it can't hide work by postponing it.

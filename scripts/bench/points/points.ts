@@ -1,4 +1,4 @@
-/** The points that the benchmark measures on a cluster of three nodes. */
+/** The workloads, called points, that the benchmark measures on a cluster of three nodes. */
 import type { ClientUse } from "../loads/client-process.js";
 import { HttpLoad } from "../loads/http-load.js";
 import { RpcLoad } from "../loads/rpc-load.js";

@@ -1,4 +1,4 @@
-/** What points are measured on: three nodes, and a process with the client. */
+/** The benchmark's fixture: three nodes, and a process with the client. */
 import { setTimeout as pause } from "node:timers/promises";
 
 import { TestCluster } from "../../../test/support/cluster/harness.js";

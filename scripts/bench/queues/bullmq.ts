@@ -1,6 +1,7 @@
 /**
- * Takes turns with BullMQ on one Redis that syncs each write. Both systems add jobs in batches of
- * 1000, four at a time, and process them in one worker with a concurrency of 100.
+ * Compares proglog, in alternating runs, with BullMQ on one Redis that syncs each write. Both
+ * systems add jobs in batches of 1000, four at a time, and process them in one worker with a
+ * concurrency of 100.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

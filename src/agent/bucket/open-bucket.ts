@@ -32,11 +32,11 @@ export interface OpenBucket extends Bucket {
  * @throws UsageError for a bad address or endpoint.
  */
 export async function openBucket(
-  place: BucketLocation,
-  copiesFrom = place.address,
+  location: BucketLocation,
+  copiesFrom = location.address,
 ): Promise<OpenBucket> {
-  const { endpoint, region } = place;
-  const [address, source] = [parseBucketAddress(place.address), parseBucketAddress(copiesFrom)];
+  const { endpoint, region } = location;
+  const [address, source] = [parseBucketAddress(location.address), parseBucketAddress(copiesFrom)];
   if (address === undefined || source === undefined) {
     throw new UsageError(`That isn't the address of a bucket. Use ${bucketAddressRule}.`);
   }

@@ -112,7 +112,7 @@ function causeOf({ code, name }: S3Failure): string {
   return plain(code, /^[A-Z][A-Z\d_]{2,59}$/) ?? plain(name, /^[A-Za-z]{1,40}$/) ?? "error";
 }
 
-/** Garage has no code of its own for a quota, and AWS has none for the rights to a key. */
+/** Garage has no code of its own for a quota, and AWS has none for the permissions on a key. */
 function byMessage({ message = "" }: S3Failure): Verdict | undefined {
   if (/\bkms:[A-Z]/.test(message)) return noKeyRight;
   return /\bquota\b/i.test(message) ? noRoom : undefined;

@@ -21,7 +21,7 @@ const descriptionOptions = { stringKeys: true, merge: true, maxAliasCount: 100_0
 /** A parsed file. */
 export interface SettingsFile {
   readonly content: unknown;
-  /** Adds the line of a place such as `tokens.0.name`, or of its nearest parent, to a message. */
+  /** Adds the line of a path such as `tokens.0.name`, or of its nearest parent, to a message. */
   readonly withLine: (message: string, place: string) => string;
 }
 

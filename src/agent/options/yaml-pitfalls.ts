@@ -10,7 +10,7 @@ import type { Alias, Node, Pair, Scalar, YAMLMap } from "yaml";
 export interface Dialect {
   /** True if all keys are strings, and `<<` merges. */
   readonly isDescription: boolean;
-  /** True for a place with the user's own data, where `01067` may be a postal code. */
+  /** True for a path with the user's own data, where `01067` may be a postal code. */
   readonly isData: (keys: readonly string[]) => boolean;
 }
 
@@ -50,20 +50,23 @@ export class YamlPitfalls {
   }
 
   /** Checks a node and all below it, and links each alias to its anchor. */
-  check(node: unknown, place: YamlContext = { keys: [], dataDepth: 0, style: "block" }): void {
-    if (isPair(node)) this.#pair(node, place);
+  check(
+    node: unknown,
+    yamlContext: YamlContext = { keys: [], dataDepth: 0, style: "block" },
+  ): void {
+    if (isPair(node)) this.#pair(node, yamlContext);
     if (!isNode(node)) return;
     if (isAlias(node)) {
-      this.check(this.#targetOf(node), { ...place, style: "block" });
+      this.check(this.#targetOf(node), { ...yamlContext, style: "block" });
       return;
     }
     if (node.anchor !== undefined) {
-      const [wasData, isData] = [this.#checked.get(node), place.dataDepth > 0];
+      const [wasData, isData] = [this.#checked.get(node), yamlContext.dataDepth > 0];
       if (wasData === true || wasData === isData) return;
       if (wasData === undefined) this.#anchors.set(node.anchor, node);
       this.#checked.set(node, isData);
     }
-    const isInnerBytes = node.tag === "tag:yaml.org,2002:binary" && place.dataDepth > 1;
+    const isInnerBytes = node.tag === "tag:yaml.org,2002:binary" && yamlContext.dataDepth > 1;
     if (isInnerBytes || opaqueTags.includes(node.tag ?? ""))
       this.#refuse(
         startOf(node),
@@ -71,22 +74,22 @@ export class YamlPitfalls {
         "Remove the tag.",
       );
     if (isScalar(node)) {
-      this.#scalar(node, place);
+      this.#scalar(node, yamlContext);
       return;
     }
-    const isJson = place.style === "json" || (isMap(node) && node.items.some(hasJsonKey));
+    const isJson = yamlContext.style === "json" || (isMap(node) && node.items.some(hasJsonKey));
     const style = node.flow !== true ? "block" : isJson ? "json" : "flow";
     const inner = {
-      keys: place.keys,
-      dataDepth: place.dataDepth && place.dataDepth + 1,
+      keys: yamlContext.keys,
+      dataDepth: yamlContext.dataDepth && yamlContext.dataDepth + 1,
       style,
     } as const;
     for (const item of node.items) this.check(item, inner);
     if (isMap(node)) this.#refuseDuplicates(node);
   }
 
-  #pair({ key, value }: Pair, place: YamlContext): void {
-    this.check(key, place);
+  #pair({ key, value }: Pair, yamlContext: YamlContext): void {
+    this.check(key, yamlContext);
     const [name, start] = [this.#nameOf(key), startOf(key)];
     const isMerge = name === "<<" && isScalar(key) && key.type === "PLAIN";
     if (isMerge && key.value === name && !this.#dialect.isDescription)
@@ -94,16 +97,20 @@ export class YamlPitfalls {
     // `{ price: 1,50 }` has the price 1, and a key 50.
     if (
       value === null &&
-      place.dataDepth > 0 &&
+      yamlContext.dataDepth > 0 &&
       /\d,\d/.test(this.#text.slice(start - 2, start + 1))
     )
       this.#refuse(start, "a comma that splits a number", quote);
-    if (isMerge || place.dataDepth > 0) {
-      this.check(value, place);
+    if (isMerge || yamlContext.dataDepth > 0) {
+      this.check(value, yamlContext);
       return;
     }
-    const keys = [...place.keys, name];
-    this.check(value, { keys, dataDepth: Number(this.#dialect.isData(keys)), style: place.style });
+    const keys = [...yamlContext.keys, name];
+    this.check(value, {
+      keys,
+      dataDepth: Number(this.#dialect.isData(keys)),
+      style: yamlContext.style,
+    });
   }
 
   #nameOf(given: unknown): string {

@@ -1,7 +1,7 @@
 /**
- * Finds slots that can't be in one volume. A process takes whichever slot is free, so with two
- * clusters in a volume, chance would decide which one it serves. With two copies of one node, it
- * might take the older copy, which has forgotten its votes and acknowledgements.
+ * Detects slots (volume.ts) that must not share a volume. A process takes whichever slot is free,
+ * so with two clusters in a volume, chance would decide which one it serves. With two copies of one
+ * node, it might take the older copy, which has forgotten its votes and acknowledgements.
  */
 import { StartError } from "../start-error.js";
 import { hasCluster } from "./volume.js";

@@ -50,7 +50,7 @@ export interface SlotAssignment {
 
 export interface SlotHostParts<Node extends SlotNode> {
   readonly volume: Volume;
-  readonly startNode: (tenancy: SlotAssignment) => Promise<Node>;
+  readonly startNode: (assignment: SlotAssignment) => Promise<Node>;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly electionTimeoutMs: number;

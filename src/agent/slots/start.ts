@@ -61,10 +61,12 @@ export async function startInSlot(
       clock: systemClock,
       logger,
       electionTimeoutMs: options.electionTimeoutMs,
-      startNode: async (tenancy) => {
-        const itsLogger = tenancy.isGuest ? withFields(logger, { guest: tenancy.slot }) : logger;
-        const itsOptions = optionsFor(tenancy, options, directory);
-        return startNode(itsOptions, itsLogger, tenancy.signal, resolveJoin);
+      startNode: async (assignment) => {
+        const itsLogger = assignment.isGuest
+          ? withFields(logger, { guest: assignment.slot })
+          : logger;
+        const itsOptions = optionsFor(assignment, options, directory);
+        return startNode(itsOptions, itsLogger, assignment.signal, resolveJoin);
       },
     });
     await host.untilStarted(signal);
@@ -75,17 +77,21 @@ export async function startInSlot(
   }
 }
 
-function optionsFor(tenancy: SlotAssignment, options: NodeOptions, directory: string): NodeOptions {
+function optionsFor(
+  assignment: SlotAssignment,
+  options: NodeOptions,
+  directory: string,
+): NodeOptions {
   const own = {
     ...options,
-    dataDir: join(directory, tenancy.slot, "data"),
-    formation: options.formation && tenancy.mayForm,
+    dataDir: join(directory, assignment.slot, "data"),
+    formation: options.formation && assignment.mayForm,
   };
-  if (!tenancy.isGuest) return own;
+  if (!assignment.isGuest) return own;
   const anyPort = (address: string): string => address.replace(/\d+$/, "0");
   return {
     ...own,
-    nodeName: `guest-${tenancy.slot}`.slice(0, 63),
+    nodeName: `guest-${assignment.slot}`.slice(0, 63),
     leaveOnTerminate: false,
     httpAddr: anyPort(options.httpAddr),
     rpcAddr: anyPort(options.rpcAddr),

@@ -19,7 +19,7 @@ import type { Identity } from "../../storage/identity.js";
 import { parseAddress } from "../../wire/addresses.js";
 
 const slotName = /^slot-[\w-]+$/;
-const draftName = /^new-[0-9a-f]{12}$/;
+const tempName = /^new-[0-9a-f]{12}$/;
 /** What an attempt to lock a deleted slot, or a crash during its deletion, can leave. */
 const remainsName = /^(?:lock|deleted|address(?:\.tmp)?)$/;
 const addressFile = "address";
@@ -61,7 +61,7 @@ export class Volume {
     const slots: Slot[] = [];
     for (const name of await this.#root.list("")) {
       if (slotName.test(name)) slots.push(await this.#read(name));
-      else if (draftName.test(name)) slots.push({ name, content: undefined, identity: undefined });
+      else if (tempName.test(name)) slots.push({ name, content: undefined, identity: undefined });
     }
     return slots;
   }
@@ -71,7 +71,7 @@ export class Volume {
     const content = (["data", "import"] as const).find((one) => names.includes(one));
     if (content === undefined) {
       const remains = { name, content, identity: undefined };
-      if (draftName.test(name) || names.every((one) => remainsName.test(one))) return remains;
+      if (tempName.test(name) || names.every((one) => remainsName.test(one))) return remains;
       return { ...remains, fault: new Error(`${name} has files, but no directory named data`) };
     }
     const disk = this.diskAt(`${name}/${content}`);

@@ -55,13 +55,15 @@ export async function formedCluster(
   nodes: readonly ChildNode[],
   votersMin: number,
   clock: Clock,
-  proof: Credentials,
+  credentials: Credentials,
 ): Promise<Formed | string> {
   const running = nodes.filter((node) => node.isRunning);
   // Ask only nodes that are serving. Until a node serves, another program could answer at its
   // address.
   const answers = await Promise.all(
-    running.map(async (node) => (node.isServing ? ask(node.httpAddr, clock, proof) : undefined)),
+    running.map(async (node) =>
+      node.isServing ? ask(node.httpAddr, clock, credentials) : undefined,
+    ),
   );
   const silent = running.filter((_, at) => answers[at] === undefined);
   if (silent.length > 0) return `No answer yet from ${silent.map(({ name }) => name).join(", ")}.`;

@@ -103,8 +103,11 @@ export function clusterOptions(
   if (options.kafka) checkApart(options, "baseHttpPort", "baseKafkaPort");
   if (options.kafka) checkApart(options, "baseRpcPort", "baseKafkaPort");
   const { [environmentNameOf("accessFile")]: accessFile = "" } = env;
-  const terms = { requiresTls: options.tls };
-  return { ...options, access: accessFile === "" ? undefined : readAccess(accessFile, terms) };
+  const accessOptions = { requiresTls: options.tls };
+  return {
+    ...options,
+    access: accessFile === "" ? undefined : readAccess(accessFile, accessOptions),
+  };
 }
 
 type BasePort = `base${"Http" | "Rpc" | "Kafka"}Port`;
@@ -126,54 +129,52 @@ function kafkaAddrsOf({ kafka, nodes, baseKafkaPort }: ClusterOptions): string[]
 /** Runs the cluster until the command is stopped or no node is left. */
 export async function runCluster(
   options: ClusterOptions,
-  surroundings: ProcessContext,
+  context: ProcessContext,
 ): Promise<number> {
   const certificates = options.tls
-    ? await ensureCertificates(options.dataDir, surroundings.clock)
+    ? await ensureCertificates(options.dataDir, context.clock)
     : undefined;
-  const stop = surroundings.listenForStop();
-  const nodes = await startNodes(options, certificates?.node, surroundings);
+  const stop = context.listenForStop();
+  const nodes = await startNodes(options, certificates?.node, context);
   let isStopping = false;
   for (const node of nodes) {
     void node.ended.then((how) => {
       if (isStopping) return;
       const log = `Its log, ${node.logPath}, ends with: ${node.lastWords()}`;
-      surroundings.complain(`${node.name} stopped unexpectedly (${how}). ${log}`);
+      context.complain(`${node.name} stopped unexpectedly (${how}). ${log}`);
       // Don't suggest a restart if the node has never served, because the start would fail again.
       // The error that the node printed says what to change.
       if (!node.hasServed) return;
       const again = `To start ${node.name} again, run this in another terminal`;
-      surroundings.complain(`${again}:\n  ${node.commandAgain}`);
+      context.complain(`${again}:\n  ${node.commandAgain}`);
     });
   }
   void stop.forced.then(() => {
     for (const node of nodes) node.kill();
-    surroundings.exit(exitCodes.couldNotRun);
+    context.exit(exitCodes.couldNotRun);
   });
   const stopping = new AbortController();
   const endless = (error: unknown): void => {
     if (!stopping.signal.aborted) throw error;
   };
-  announceWhenFormed({ options, nodes, certificates }, surroundings, stopping.signal).catch(
-    endless,
-  );
-  if (options.tls) keepCertificates(options.dataDir, surroundings, stopping.signal).catch(endless);
+  announceWhenFormed({ options, nodes, certificates }, context, stopping.signal).catch(endless);
+  if (options.tls) keepCertificates(options.dataDir, context, stopping.signal).catch(endless);
   const allEnded = Promise.all(nodes.map(async (node) => node.ended)).then(() => "all ended");
   const end = await Promise.race([stop.asked, allEnded]);
   isStopping = true;
   stopping.abort(new Error("The cluster is stopping."));
   if (end === "all ended") {
-    surroundings.complain("No node is left.");
+    context.complain("No node is left.");
     return exitCodes.couldNotRun;
   }
-  await stopAll(nodes, surroundings);
+  await stopAll(nodes, context);
   return exitCodes.asAsked;
 }
 
 async function startNodes(
   options: ClusterOptions,
   certificate: CertificatePaths | undefined,
-  surroundings: ProcessContext,
+  context: ProcessContext,
 ): Promise<ChildNode[]> {
   const numbers = Array.from({ length: options.nodes }, (_, at) => at + 1);
   const directoryOf = (number: number): string => join(options.dataDir, `node-${String(number)}`);
@@ -202,8 +203,8 @@ async function startNodes(
       rpcAddr: rpcAddrOf(number),
       flags: [...how, ...voters, ...tls, ...kafka],
       flagsAgain: [...join, ...voters, ...tls, ...kafka],
-      env: surroundings.env,
-      program: surroundings.nodeProgram,
+      env: context.env,
+      program: context.nodeProgram,
     });
   });
 }
@@ -239,12 +240,12 @@ interface LocalCluster {
 
 async function announceWhenFormed(
   cluster: LocalCluster,
-  surroundings: ProcessContext,
+  context: ProcessContext,
   signal: AbortSignal,
 ): Promise<void> {
   const { options, nodes, certificates } = cluster;
-  const { clock, print } = surroundings;
-  const proof = {
+  const { clock, print } = context;
+  const credentials = {
     token: options.access?.nodeToken,
     tls: certificates === undefined ? undefined : new TlsFiles(certificates.node, clock),
   };
@@ -255,10 +256,10 @@ async function announceWhenFormed(
   for (;;) {
     // Don't wait for nodes that have ended, for example because they were removed.
     const runningCount = nodes.filter(({ isRunning }) => isRunning).length;
-    const found = await formedCluster(nodes, oddBelow(runningCount), clock, proof);
+    const found = await formedCluster(nodes, oddBelow(runningCount), clock, credentials);
     signal.throwIfAborted();
     if (typeof found !== "string") {
-      announce(found, cluster, surroundings);
+      announce(found, cluster, context);
       return;
     }
     if (found !== lastReport && clock.now() >= reportAtMs) {

@@ -26,15 +26,15 @@ import type { ProcessContext } from "../process-context.js";
 export function runConfig(
   resolved: ResolvedOptions,
   asJson: boolean,
-  surroundings: ProcessContext,
+  context: ProcessContext,
 ): number {
-  printOptions(resolved, asJson, surroundings);
+  printOptions(resolved, asJson, context);
   try {
     accessOf(resolved.values);
     return exitCodes.asAsked;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    surroundings.complain(error.message);
+    context.complain(error.message);
     return exitCodes.couldNotRun;
   }
 }

@@ -11,7 +11,7 @@ import { runService } from "./service-lifecycle.js";
 export async function runGateway(
   options: GatewayOptions,
   warnings: readonly string[],
-  surroundings: ProcessContext,
+  context: ProcessContext,
 ): Promise<number> {
   const { nodeName, join, logLevel, memoryBytes, shutdownTimeoutMs } = options;
   return runService(
@@ -23,7 +23,7 @@ export async function runGateway(
       shutdownTimeoutMs,
       warnings,
       start: async (logger) => {
-        const gateway = await surroundings.startGateway(options, logger);
+        const gateway = await context.startGateway(options, logger);
         const { name, httpAddr, rpcProxyAddr } = gateway;
         return {
           fields: { name, httpAddr, rpcProxyAddr, join },
@@ -31,6 +31,6 @@ export async function runGateway(
         };
       },
     },
-    surroundings,
+    context,
   );
 }

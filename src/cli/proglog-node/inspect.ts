@@ -18,9 +18,9 @@ import { warnIfRunning } from "./lock-holder.js";
 import { badEntryLines } from "./recover-lines.js";
 
 /** Prints a summary of the directory, and the damage on standard error. */
-export async function inspect(directory: string, surroundings: ProcessContext): Promise<number> {
-  const { print, complain } = surroundings;
-  warnIfRunning(directory, surroundings);
+export async function inspect(directory: string, context: ProcessContext): Promise<number> {
+  const { print, complain } = context;
+  warnIfRunning(directory, context);
   const { lines, faults, held } = await inspectDirectory(directory).catch((error: unknown) => {
     if (!(error instanceof DiskError) || error.fault !== "denied") throw error;
     const path = join(directory, error.path);
@@ -35,7 +35,7 @@ export async function inspect(directory: string, surroundings: ProcessContext): 
     complain(`${directory} isn't the data directory of a node. Check the path.`);
     return exitCodes.couldNotRun;
   }
-  const hasBadEntry = await inspectEntries(directory, held, surroundings);
+  const hasBadEntry = await inspectEntries(directory, held, context);
   return faults.length === 0 && !hasBadEntry ? exitCodes.asAsked : exitCodes.couldNotRun;
 }
 
@@ -47,20 +47,20 @@ async function inspectEntries(
 ): Promise<boolean> {
   if (raft === undefined || raft.places.lastIndex <= checkpoint.appliedIndex) return false;
   const disk = new NodeDisk(directory, "read");
-  const trial = await dryRunEntries(
+  const dryRun = await dryRunEntries(
     { disk, clock },
     checkpoint,
     entriesAfter(disk, raft, checkpoint),
   );
-  switch (trial.kind) {
+  switch (dryRun.kind) {
     case "applied":
       print("Raft log: all entries after the checkpoint can be applied");
       return false;
     case "unfinished":
-      print(`Raft log: not all entries after the checkpoint were tried: ${trial.why}`);
+      print(`Raft log: not all entries after the checkpoint were tried: ${dryRun.why}`);
       return false;
     case "bad-entry":
-      for (const line of badEntryLines(trial.entry)) complain(line);
+      for (const line of badEntryLines(dryRun.entry)) complain(line);
       return true;
   }
 }

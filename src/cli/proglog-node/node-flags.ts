@@ -56,9 +56,9 @@ export function readFlags<Rows extends OptionRows>(
   return Object.fromEntries(given) as Partial<ValuesOf<Rows>>;
 }
 
-/** Decides the options of a node from its flags and surroundings. @throws UsageError */
-export function optionsFrom(split: SplitArguments, surroundings: ProcessContext): ResolvedOptions {
-  const { env, hostname, readFile, memoryBytes } = surroundings;
+/** Decides the options of a node from its flags and process context. @throws UsageError */
+export function optionsFrom(split: SplitArguments, context: ProcessContext): ResolvedOptions {
+  const { env, hostname, readFile, memoryBytes } = context;
   const argv = Object.fromEntries(optionKeys.map(flagOf).map((flag) => [flag, split[flag]]));
   return resolveOptions({ argv, env, hostname, readFile, memoryBytes });
 }

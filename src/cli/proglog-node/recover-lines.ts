@@ -16,9 +16,9 @@ import type { BadEntry } from "../../storage/entry-error.js";
 const shownLogsMax = 20;
 
 /** Describes one directory. */
-export function nodeReportLines(survey: NodeReport): string[] {
-  const { directory, nodeId, name, clusterId, role, term, voters, learners, damage } = survey;
-  const { lastIndex, lastTerm, commitIndex, logs = [] } = survey;
+export function nodeReportLines(report: NodeReport): string[] {
+  const { directory, nodeId, name, clusterId, role, term, voters, learners, damage } = report;
+  const { lastIndex, lastTerm, commitIndex, logs = [] } = report;
   const names = (members: NodeReport["voters"]): string =>
     members.length === 0 ? "none" : members.map((member) => member.name).join(", ");
   const place = role === "none" ? "not a member of its cluster" : `a ${role}`;
@@ -29,16 +29,16 @@ export function nodeReportLines(survey: NodeReport): string[] {
     `  log       up to index ${String(lastIndex)} of term ${String(lastTerm)}; ` +
       `the node is in term ${String(term)}`,
     `  committed at least up to index ${String(commitIndex)}`,
-    `  records   ${logs.length === 0 ? "" : "default: "}${reachText(survey)}`,
+    `  records   ${logs.length === 0 ? "" : "default: "}${reachText(report)}`,
     ...logLines(logs).map((line) => `            ${line}`),
     `  members   voters ${names(voters)}; learners ${names(learners)}`,
     ...damage.map(
       ({ file, position, what }) => `  damage    ${file} at ${String(position)}: ${what}`,
     ),
-    ...(survey.badEntry
-      ? [`  bad entry ${survey.badEntry.index}, of kind ${survey.badEntry.kind}`]
+    ...(report.badEntry
+      ? [`  bad entry ${report.badEntry.index}, of kind ${report.badEntry.kind}`]
       : []),
-    ...droppedLines(survey).map((line, at) => `  ${at === 0 ? "drops" : "     "}     ${line}`),
+    ...droppedLines(report).map((line, at) => `  ${at === 0 ? "drops" : "     "}     ${line}`),
     "",
   ];
 }
@@ -53,15 +53,15 @@ export function badEntryLines(entry: BadEntry): string[] {
 }
 
 /** What a recovery gives up of the things that this directory still has. */
-export function droppedLines(survey: NodeReport): string[] {
-  const { dropped, stranded, lastIndex } = survey;
+export function droppedLines(report: NodeReport): string[] {
+  const { dropped, stranded, lastIndex } = report;
   const readable = "entries after the damage that can still be read";
   return [
     ...(dropped
-      ? entryLines(`entries ${dropped.firstIndex} to ${lastIndex}`, dropped, survey)
+      ? entryLines(`entries ${dropped.firstIndex} to ${lastIndex}`, dropped, report)
       : []),
-    ...(stranded ? entryLines(readable, stranded, survey) : []),
-    ...(hasRaftDamage(survey)
+    ...(stranded ? entryLines(readable, stranded, report) : []),
+    ...(hasRaftDamage(report)
       ? [`any records after entry ${lastIndex}, even readable ones in segments; keep a copy`]
       : []),
   ];

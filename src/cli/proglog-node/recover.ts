@@ -116,29 +116,29 @@ export function recoverOptions(split: SplitArguments): RecoverOptions {
 /** Runs the command. @throws UsageError, StartError, DamageError, ProglogError */
 export async function runRecover(
   options: RecoverOptions,
-  surroundings: ProcessContext,
+  context: ProcessContext,
 ): Promise<number> {
-  const reported = options.peerReports.flatMap((path) => readReport(path, surroundings));
-  if (options.isDryRun) return dryRun(options, reported, surroundings);
+  const reported = options.peerReports.flatMap((path) => readReport(path, context));
+  if (options.isDryRun) return dryRun(options, reported, context);
   const [dataDir = ""] = options.dataDirs;
-  return preservingOwner(dataDir, async () => realRun(dataDir, options, reported, surroundings));
+  return preservingOwner(dataDir, async () => realRun(dataDir, options, reported, context));
 }
 
 async function realRun(
   dataDir: string,
   options: RecoverOptions,
   reported: readonly NodeReport[],
-  surroundings: ProcessContext,
+  context: ProcessContext,
 ): Promise<number> {
   const disk = await diskOf(dataDir);
   const lock = await disk.lock().catch(cannotLock);
   try {
-    const survey = await surveyAt(dataDir, options, surroundings);
-    checkEntries(survey, options);
-    checkFit(survey, reported, options);
-    await confirm(survey, reported, options, surroundings);
-    const recovered = await recoverAt(disk, options, surroundings);
-    const { print } = surroundings;
+    const nodeReport = await nodeReportAt(dataDir, options, context);
+    checkEntries(nodeReport, options);
+    checkFit(nodeReport, reported, options);
+    await confirm(nodeReport, reported, options, context);
+    const recovered = await recoverAt(disk, options, context);
+    const { print } = context;
     if (options.isJsonPrinted) print(JSON.stringify({ dataDir: resolve(dataDir), ...recovered }));
     else for (const line of doneLines(dataDir, recovered)) print(line);
     return exitCodes.asAsked;
@@ -168,15 +168,15 @@ async function recoverAt(
 async function dryRun(
   options: RecoverOptions,
   reported: readonly NodeReport[],
-  surroundings: ProcessContext,
+  context: ProcessContext,
 ): Promise<number> {
-  const { print } = surroundings;
+  const { print } = context;
   const { dataDirs, isJsonPrinted, beforeEntry } = options;
   const here: NodeReport[] = [];
   for (const dataDir of dataDirs) {
     await diskOf(dataDir);
-    warnIfRunning(dataDir, surroundings);
-    here.push(await surveyAt(dataDir, options, surroundings));
+    warnIfRunning(dataDir, context);
+    here.push(await nodeReportAt(dataDir, options, context));
   }
   const all = distinct([...here, ...reported]);
   const comparison = compare(all);
@@ -194,14 +194,16 @@ async function dryRun(
 }
 
 /** Removes duplicates. @throws UsageError if the nodes are from different clusters. */
-function distinct(surveys: readonly NodeReport[]): NodeReport[] {
-  const clusters = new Set(surveys.map(({ clusterId }) => clusterId));
+function distinct(nodeReports: readonly NodeReport[]): NodeReport[] {
+  const clusters = new Set(nodeReports.map(({ clusterId }) => clusterId));
   if (clusters.size > 1) {
     const ids = [...clusters].map(String).join(", ");
     throw new UsageError(`The directories belong to different clusters: ${ids}.`);
   }
-  // The first survey of a node counts, because a report may be older than a directory.
-  return surveys.filter((one) => one === surveys.find(({ nodeId }) => nodeId === one.nodeId));
+  // The first report of a node wins, because a saved one may be older than a directory.
+  return nodeReports.filter(
+    (one) => one === nodeReports.find(({ nodeId }) => nodeId === one.nodeId),
+  );
 }
 
 /** Opens a directory. @throws UsageError if it isn't the data directory of a node. */
@@ -220,15 +222,15 @@ function cannotLock(error: unknown): never {
 }
 
 /** @throws StartError if the identity of the node can't be read. */
-async function surveyAt(
+async function nodeReportAt(
   dataDir: string,
   { beforeEntry }: RecoverOptions,
   { clock }: ProcessContext,
 ): Promise<NodeReport> {
   const inspection = await inspectDirectory(dataDir);
   const disk = new NodeDisk(dataDir, "read");
-  const survey = await nodeReportOf(resolve(dataDir), { disk, clock, beforeEntry }, inspection);
-  if (survey !== undefined) return survey;
+  const nodeReport = await nodeReportOf(resolve(dataDir), { disk, clock, beforeEntry }, inspection);
+  if (nodeReport !== undefined) return nodeReport;
   const [first] = inspection.faults;
   const why = first === undefined ? "It has no identity" : `${first.file}: ${first.what}`;
   throw new StartError(`Can't recover ${dataDir}. ${why}.`);
@@ -241,38 +243,38 @@ function readReport(path: string, { readFile }: ProcessContext): NodeReport[] {
   } catch (error) {
     throw new UsageError(`Can't read the report ${path}.`, { cause: error });
   }
-  const surveys = parseNodeReports(text);
-  if (surveys !== undefined) return surveys;
+  const nodeReports = parseNodeReports(text);
+  if (nodeReports !== undefined) return nodeReports;
   const wanted = "the output of proglog-node recover --dry-run --json";
   throw new UsageError(`${path} isn't a report. Use ${wanted}.`);
 }
 
 /** @throws UsageError if `--before-entry` doesn't fit; StartError if a kept entry would fail. */
-function checkEntries(survey: NodeReport, { beforeEntry }: RecoverOptions): void {
-  const refusal = beforeEntry === undefined ? undefined : whyNotBefore(beforeEntry, survey);
+function checkEntries(nodeReport: NodeReport, { beforeEntry }: RecoverOptions): void {
+  const refusal = beforeEntry === undefined ? undefined : whyNotBefore(beforeEntry, nodeReport);
   if (refusal !== undefined) throw new UsageError(refusal);
-  if (survey.badEntry === undefined) return;
-  throw new StartError(["Nothing was changed.", ...badEntryLines(survey.badEntry)].join(" "));
+  if (nodeReport.badEntry === undefined) return;
+  throw new StartError(["Nothing was changed.", ...badEntryLines(nodeReport.badEntry)].join(" "));
 }
 
 /** @throws StartError if another node is a better choice, or if this one is damaged. */
 function checkFit(
-  survey: NodeReport,
+  nodeReport: NodeReport,
   reported: readonly NodeReport[],
   { acceptsDamage }: RecoverOptions,
 ): void {
-  distinct([survey, ...reported]);
-  const further = reported.find((other) => isFurther(other, survey));
+  distinct([nodeReport, ...reported]);
+  const further = reported.find((other) => isFurther(other, nodeReport));
   if (further !== undefined) {
     const name = further.name ?? further.nodeId;
     const theirs = `${name} has a more complete log, up to index ${String(further.lastIndex)}`;
     const remedy = "Recover that node. If it's lost too, leave out its report";
     throw new StartError(`${theirs}. ${remedy}. Nothing was changed.`);
   }
-  const [first] = survey.damage;
+  const [first] = nodeReport.damage;
   if (first === undefined || acceptsDamage) return;
   const where = `${first.file} at ${String(first.position)}: ${first.what}`;
-  const loss = droppedLines(survey).join("; ");
+  const loss = droppedLines(nodeReport).join("; ");
   const drops = loss === "" ? "" : `, which drops ${loss}`;
   const remedy = `Recover another node, or accept the loss with --accept-damage${drops}`;
   throw new StartError(`The directory is damaged: ${where}. ${remedy}. Nothing was changed.`);
@@ -280,19 +282,19 @@ function checkFit(
 
 /** @throws UsageError unless someone types the id of the cluster. */
 async function confirm(
-  survey: NodeReport,
+  nodeReport: NodeReport,
   reported: readonly NodeReport[],
   { confirmed, isJsonPrinted }: RecoverOptions,
   { ask, print, complain }: ProcessContext,
 ): Promise<void> {
-  const { clusterId } = survey;
+  const { clusterId } = nodeReport;
   if (clusterId === null) throw new UsageError("The node doesn't belong to a cluster yet.");
-  const drops = droppedLines(survey);
+  const drops = droppedLines(nodeReport);
   if (drops.length > 0 && (confirmed !== undefined || isJsonPrinted)) {
     complain(["The recovery drops:", ...drops].join("\n  "));
   }
   if (confirmed !== undefined) {
-    const warning = backupLines(compare([survey, ...reported]));
+    const warning = backupLines(compare([nodeReport, ...reported]));
     if (warning.length > 0) complain(warning.join("\n"));
     if (confirmed === clusterId) return;
     const given = JSON.stringify(confirmed);
@@ -304,15 +306,15 @@ async function confirm(
   }
   if (!isJsonPrinted) {
     for (const line of [
-      ...nodeReportLines(survey),
-      ...verdictLines(compare([survey, ...reported])),
+      ...nodeReportLines(nodeReport),
+      ...verdictLines(compare([nodeReport, ...reported])),
     ])
       print(line);
   }
   const lost =
-    survey.dropped === undefined
+    nodeReport.dropped === undefined
       ? "Records that only the lost nodes had"
-      : `The entries from ${survey.dropped.firstIndex} on`;
+      : `The entries from ${nodeReport.dropped.firstIndex} on`;
   const answer = await ask(`${lost} will be gone. To continue, type the cluster's id: `);
   if (answer.trim() === clusterId) return;
   throw new UsageError("That isn't the cluster's id. Nothing was changed.");

@@ -44,14 +44,14 @@ export interface Started {
 }
 
 /** Runs a service, and resolves with the exit code after everything has been closed. */
-export async function runService(service: Service, surroundings: ProcessContext): Promise<number> {
+export async function runService(service: Service, context: ProcessContext): Promise<number> {
   const { what, name } = service;
-  const hasColors = (surroundings.env["NO_COLOR"] ?? "") === "";
-  const format = surroundings.isTerminal ? await readableFormat(hasColors) : undefined;
-  const output = new LogOutput(surroundings.logTarget, surroundings.clock);
+  const hasColors = (context.env["NO_COLOR"] ?? "") === "";
+  const format = context.isTerminal ? await readableFormat(hasColors) : undefined;
+  const output = new LogOutput(context.logTarget, context.clock);
   const logger = createLogger({
     level: service.logLevel,
-    clock: surroundings.clock,
+    clock: context.clock,
     format: format && ((line) => escapeKeepingColor(format(line))),
     fields: { [what]: name },
     destination: output,
@@ -60,22 +60,22 @@ export async function runService(service: Service, surroundings: ProcessContext)
     logger.warn({ lines }, "log-lines-dropped");
   };
   for (const warning of service.warnings) logger.warn({ warning }, "option-ignored");
-  surroundings.onUncaught((error) => {
+  context.onUncaught((error) => {
     logger.fatal({ error }, `${what}-crashed`);
     output.flush();
-    surroundings.complain(`The ${what} crashed: ${messageOf(error)}`);
-    surroundings.exit(exitCodes.couldNotRun);
+    context.complain(`The ${what} crashed: ${messageOf(error)}`);
+    context.exit(exitCodes.couldNotRun);
   });
   configureGc();
   keepNextTickOptimized();
   if (service.memoryBytes > 0) {
-    adaptGcToHeap(service.memoryBytes, surroundings.clock);
-    collectBuffers(service.memoryBytes, surroundings.clock);
+    adaptGcToHeap(service.memoryBytes, context.clock);
+    collectBuffers(service.memoryBytes, context.clock);
   }
-  const stop = surroundings.listenForStop();
-  const ending = new Lifecycle(service, logger, surroundings, stop);
-  const code = await ending.run();
-  await Promise.race([output.idle(), sleep(surroundings.clock, lastLinesMs)]);
+  const stop = context.listenForStop();
+  const lifecycle = new Lifecycle(service, logger, context, stop);
+  const code = await lifecycle.run();
+  await Promise.race([output.idle(), sleep(context.clock, lastLinesMs)]);
   return code;
 }
 
@@ -83,21 +83,16 @@ export async function runService(service: Service, surroundings: ProcessContext)
 class Lifecycle {
   readonly #service: Service;
   readonly #logger: ProcessLogger;
-  readonly #surroundings: ProcessContext;
+  readonly #context: ProcessContext;
   readonly #stop: StopRequest;
   /** Resolves when the service has to end. The shutdown timeout starts then. */
   readonly #due: Promise<void>;
   #setDue: () => void = () => undefined;
 
-  constructor(
-    service: Service,
-    logger: ProcessLogger,
-    surroundings: ProcessContext,
-    stop: StopRequest,
-  ) {
+  constructor(service: Service, logger: ProcessLogger, context: ProcessContext, stop: StopRequest) {
     this.#service = service;
     this.#logger = logger;
-    this.#surroundings = surroundings;
+    this.#context = context;
     this.#stop = stop;
     this.#due = new Promise((resolve) => {
       this.#setDue = resolve;
@@ -111,7 +106,7 @@ class Lifecycle {
 
   async #live(): Promise<number> {
     const { what } = this.#service;
-    const { complain } = this.#surroundings;
+    const { complain } = this.#context;
     const stopping = new AbortController();
     void this.#stop.asked.then(() => {
       stopping.abort();
@@ -152,9 +147,9 @@ class Lifecycle {
   async #overrun(): Promise<number> {
     await this.#due;
     const { what, shutdownTimeoutMs } = this.#service;
-    await sleep(this.#surroundings.clock, shutdownTimeoutMs);
+    await sleep(this.#context.clock, shutdownTimeoutMs);
     this.#logger.error({ shutdownTimeoutMs }, "stop-timed-out");
-    this.#surroundings.complain(
+    this.#context.complain(
       `The ${what} didn't stop within ${String(shutdownTimeoutMs)} ms (--shutdown-timeout-ms). ` +
         "No acknowledged record is lost.",
     );

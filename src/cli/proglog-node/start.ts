@@ -17,17 +17,14 @@ import { runService } from "./service-lifecycle.js";
 import type { Started } from "./service-lifecycle.js";
 
 /** Runs the node, and resolves with the exit code after everything has been closed. */
-export async function start(
-  resolved: ResolvedOptions,
-  surroundings: ProcessContext,
-): Promise<number> {
+export async function start(resolved: ResolvedOptions, context: ProcessContext): Promise<number> {
   const { dataDir } = resolved.values;
-  const work = async (): Promise<number> => run(resolved, surroundings);
+  const work = async (): Promise<number> => run(resolved, context);
   // A new node belongs to the user that starts it.
   return existsSync(join(dataDir, "identity.json")) ? preservingOwner(dataDir, work) : work();
 }
 
-async function run(resolved: ResolvedOptions, surroundings: ProcessContext): Promise<number> {
+async function run(resolved: ResolvedOptions, context: ProcessContext): Promise<number> {
   const { values, warnings } = resolved;
   const { nodeName, logLevel, memoryBytes, shutdownTimeoutMs, slotsDir } = values;
   return runService(
@@ -41,13 +38,13 @@ async function run(resolved: ResolvedOptions, surroundings: ProcessContext): Pro
       start: async (logger, signal) => {
         const started =
           slotsDir === undefined
-            ? asService(await surroundings.startNode(values, logger, signal))
+            ? asService(await context.startNode(values, logger, signal))
             : await startWithSlots({ ...values, slotsDir }, logger, signal);
-        surroundings.tellStarter?.();
+        context.tellStarter?.();
         return started;
       },
     },
-    surroundings,
+    context,
   );
 }
 

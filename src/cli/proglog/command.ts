@@ -53,7 +53,7 @@ export interface ProglogCommand {
   readonly plan: (split: SplitArguments) => RunCommand;
 }
 
-/** For a look before a change. A token may have the right to write, but not the right to list. */
+/** For a lookup before a change. A token may have permission to write, but not to list. */
 export function noneIfForbidden(error: unknown): undefined {
   if (error instanceof ProglogError && error.code === "permission-denied") return undefined;
   throw error;

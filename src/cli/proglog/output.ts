@@ -3,7 +3,7 @@
  *
  * A slow reader makes `put` wait. If the reader goes away, as `head` does, that isn't an error:
  * `gone` aborts, and later output is dropped. Once the command has been asked to stop, a reader
- * that reads nothing for a second counts as gone too. Invariant: at most one write is under way,
+ * that reads nothing for a second counts as gone too. Invariant: at most one write is in flight,
  * and at most about `gatheredBytesMax` bytes plus one chunk are queued behind it.
  */
 import type { Writable } from "node:stream";
@@ -22,7 +22,7 @@ export class Output {
   #bytes = 0;
   #isDue = false;
   #writing: Promise<void> | undefined;
-  /** Stops waiting for the write that is under way. */
+  /** Stops waiting for the write that is in flight. */
   #leave: (() => void) | undefined;
   #isStopping = false;
   #late: Timer | undefined;

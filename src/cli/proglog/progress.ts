@@ -11,7 +11,7 @@ const patienceMs = 1000;
 const intervalMs = 250;
 
 export class Progress {
-  readonly #surroundings: ProglogContext;
+  readonly #context: ProglogContext;
   readonly #text: () => string;
   #timer: Timer | undefined;
   #isShown = false;
@@ -19,21 +19,21 @@ export class Progress {
   #isInWay = false;
 
   /** @param text Returns what to show. */
-  constructor(surroundings: ProglogContext, text: () => string) {
-    this.#surroundings = surroundings;
+  constructor(context: ProglogContext, text: () => string) {
+    this.#context = context;
     this.#text = text;
   }
 
   start(): void {
     this.#isInWay = false;
-    if (this.#surroundings.terminals.stderr) this.#after(patienceMs);
+    if (this.#context.terminals.stderr) this.#after(patienceMs);
   }
 
   #after(delayMs: number): void {
-    this.#timer = this.#surroundings.clock.setTimer(delayMs, () => {
+    this.#timer = this.#context.clock.setTimer(delayMs, () => {
       if (!this.#isInWay) {
         this.#isShown = true;
-        this.#surroundings.writeError(`${clearLine}${this.#text()}`);
+        this.#context.writeError(`${clearLine}${this.#text()}`);
       }
       this.#isInWay = false;
       this.#after(intervalMs);
@@ -48,7 +48,7 @@ export class Progress {
   /** Clears the line for other output. It's shown again once that output has paused. */
   hide(): void {
     this.#isInWay = true;
-    if (this.#isShown) this.#surroundings.writeError(clearLine);
+    if (this.#isShown) this.#context.writeError(clearLine);
     this.#isShown = false;
   }
 }

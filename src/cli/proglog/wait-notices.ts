@@ -57,7 +57,7 @@ async function findingsOf(
   try {
     return (await client.cluster.explain({ timeoutMs, signal })).findings;
   } catch {
-    // The user may lack the right, and the work itself reports a cluster that is down.
+    // The user may lack the permission, and the work itself reports a cluster that is down.
     return [];
   }
 }

@@ -1,6 +1,7 @@
 /**
- * A server's level says which calls and fields it understands (ADR-0108). Release 0.N.0 has level
- * N. Unlike the disk format, a level is never stored, and gateways have one too.
+ * A server's API version, or "level", says which calls and fields it understands (ADR-0108).
+ * Release 0.N.0 has level N. Unlike the disk format, a level is never stored, and gateways have one
+ * too.
  *
  * Invariant: a reported level is the lowest one on the way to the leader.
  */
@@ -8,7 +9,7 @@
 /** Raise this in every release that adds a call, a field of a request, or a setting. */
 export const ownApiVersion = 9;
 
-/** The level of a way that has one more hop, this process. An unknown level stays unknown. */
+/** The level of a route with this process as one more hop. An unknown level stays unknown. */
 export function capApiVersion(level: number | undefined): number | undefined {
   return level === undefined ? undefined : Math.min(level, ownApiVersion);
 }

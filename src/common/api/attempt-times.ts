@@ -1,6 +1,6 @@
 /**
- * What the command and the dashboard conclude from the times in a job's events.
- * Browsers load this file, so it must never import a module of Node.
+ * Computes the wait and run times of a job's attempts from its events, for the CLI and the
+ * dashboard. Browsers load this file, so it must never import a module of Node.
  */
 import type { JobEvent } from "./job-events.js";
 import { resultHeader } from "./job-results.js";

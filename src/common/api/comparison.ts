@@ -1,5 +1,5 @@
 /**
- * What members tell each other when they compare their state (ADR-0056).
+ * The messages of the consistency check, in which members compare their state (ADR-0056).
  * Only nodes make this call.
  */
 

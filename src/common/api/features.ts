@@ -1,6 +1,7 @@
 /**
- * Remembers which shortcuts a server has refused, because it runs an older release or is behind a
- * proxy that doesn't pass them. The caller then takes the older way, which has the same result.
+ * Remembers which optional features a server has refused, because it runs an older release or is
+ * behind a proxy that doesn't pass them. The caller then falls back to older calls, which have the
+ * same result.
  *
  * Invariant: every refusal is forgotten after some time, because a server may be upgraded.
  */

@@ -1,5 +1,5 @@
 /**
- * Pages of a log's keys, and of one key's history: what is asked, and what comes back.
+ * The requests and responses for paginating a log's keys, and one key's history.
  * Both need a log that keeps an index by key.
  */
 import type { JobRecord } from "./queues.js";

@@ -1,5 +1,5 @@
 /**
- * Which records a reader wants, and conditions about the keys of an append.
+ * The filters by which a reader selects records, and conditions on the keys of an append.
  *
  * Keys work only in a log that keeps an index by key (the setting `keys`), except in a search.
  */

@@ -1,6 +1,6 @@
 /**
- * What programs, gateways and nodes tell each other about a log and its cursors: names, what a log
- * holds and keeps, and how far readers have got.
+ * The API types that describe a log and its cursors: names, what a log holds and keeps, and how far
+ * readers have got.
  */
 
 /** The name of the log that is a partition of a topic. The first has the topic's own name. */

@@ -1,6 +1,7 @@
 /**
- * Keeps a request away from servers below the level that it needs (ADR-0108). Clients, gateways and
- * relaying nodes each check their next hop, so the whole way to the leader is checked.
+ * Keeps a request away from servers below the API version (level) that it needs (ADR-0108).
+ * Clients, gateways and relaying nodes each check their next hop, so the whole way to the leader is
+ * checked.
  *
  * A server refuses a call that it lacks, and over HTTP also a field. Over gRPC it ignores unknown
  * fields, so it's asked for its level first. The answer is never remembered, because the next

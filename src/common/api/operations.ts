@@ -63,7 +63,7 @@ export interface CursorsPage {
   readonly next: string | null;
 }
 
-/** A topic with all its settings. A trial checks the change, but doesn't make it. */
+/** A topic with all its settings. A dry run checks the change, but doesn't make it. */
 interface TopicRequest extends Omit<LogSettings, "keys"> {
   readonly log: string;
   readonly config: Readonly<Record<string, string>>;
@@ -177,7 +177,7 @@ export type Out<N extends Name> = Shapes[N][1];
 
 /** A row of the table. */
 export interface Operation<N extends Name = Name> {
-  /** The right that a caller needs (security/access.ts). */
+  /** The permission that a caller needs (security/access.ts). */
   readonly right: "read" | "write" | "admin" | "node";
   /** `leader`: any other node relays the call to the leader, at most once. */
   readonly at: "any" | "leader";
@@ -226,7 +226,7 @@ const ofWorker = { ...write, repeat: "safe", waitsForElection: true, isFrequent:
 // Clients always send a producer or a key. Relays never repeat what may have been applied.
 const append = { ...write, repeat: "safe", isSlow: true, needs: 5, isFrequent: true } as const;
 const admin = { ...write, right: "admin" } as const;
-/** The node that a Kafka client has asked checks the client's rights. */
+/** The node that a Kafka client has asked checks the client's permissions. */
 const forKafka = { ...write, right: "node", isSlow: true } as const;
 
 /** The rules of each operation. */

@@ -1,6 +1,6 @@
 /**
- * What programs, gateways and nodes tell each other about work queues: their settings, their
- * counts, and the jobs that workers take and settle.
+ * The API types of work queues: their settings, their counts, and the jobs that workers take and
+ * settle.
  */
 import { ProglogError } from "../errors.js";
 import { queueSettings } from "./queue-settings.js";

@@ -30,19 +30,19 @@ export interface Offsets {
 
 /**
  * Finds the offset from which a range has its last `count` records, or else returns its start. A
- * log can only be read forwards, so this tries ever longer stretches, and halves one that has too
+ * log can only be read forwards, so this tries ever longer ranges, and halves one that has too
  * many records. A hole of a billion offsets takes about 40 tries.
  *
- * @param take Returns the number of records in a stretch, or undefined if there are more than
- *   `max`. The stretches that it has counted follow each other backwards, without gaps.
+ * @param take Returns the number of records in a range, or undefined if there are more than
+ *   `max`. The ranges that it has counted follow each other backwards, without gaps.
  */
 export async function startOfLast(
   count: number,
   { start, end }: Offsets,
-  take: (stretch: Offsets, max: number) => Promise<number | undefined>,
+  take: (range: Offsets, max: number) => Promise<number | undefined>,
 ): Promise<number> {
   let [left, reached, length] = [count, end, count];
-  /** The start of the last stretch that had too many records. */
+  /** The start of the last range that had too many records. */
   let tooFar = Infinity;
   while (left > 0 && reached > start) {
     const from = Math.max(start, reached - length);

@@ -1,6 +1,6 @@
 /**
- * What programs and nodes tell each other about records that are removed from inside a log: by
- * compaction, or by the erasure of a key. Browsers load this file.
+ * The API types for removing records from inside a log: by compaction, or by the erasure of a key.
+ * Browsers load this file.
  */
 
 /** Marks a stub, which stands for a removed record. Stubs are made for readers, never stored. */

@@ -1,6 +1,6 @@
 /**
- * What programs, gateways and nodes tell each other about schedules. Browsers load this file, so it
- * must never import a module of Node.
+ * The API types of schedules, which clients, gateways and nodes share. Browsers load this file, so
+ * it must never import a module of Node.
  */
 
 /**
@@ -40,7 +40,7 @@ export interface PutScheduleRequest extends InSchedule, ScheduleRule {
 
 /** Appends a schedule's record now. */
 export interface RunScheduleRequest extends InSchedule {
-  /** A repeat with the same key appends nothing, and gets the same offset. */
+  /** A retry with the same key appends nothing, and gets the same offset. */
   readonly idempotencyKey?: string | undefined;
 }
 

@@ -1,5 +1,5 @@
 /**
- * What nodes tell tools about Kafka's topics and consumer groups. A topic is made of logs, and a
+ * The API types that describe Kafka's topics and consumer groups. A topic is made of logs, and a
  * group's offsets are cursors. These types show each of them as one thing.
  */
 import { partitionName } from "./log-description.js";

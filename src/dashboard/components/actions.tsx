@@ -1,8 +1,8 @@
 /**
- * Buttons that change something, the question or the form before a change, and its result.
+ * Buttons that change something, the confirmation dialog or form before a change, and its result.
  *
- * A button that can't be used stays in the order of the keyboard, and says why. The question lives
- * outside of the tables, so it stays open while their rows change.
+ * A button that can't be used stays in the tab order, and says why. The dialog lives outside of the
+ * tables, so it stays open while their rows change.
  */
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -57,7 +57,7 @@ const outcomes: Readonly<Record<string, string>> = {
   unknown: "The change may have been made.",
 };
 
-/** Why the user lacks a right in this log, or else in every log; undefined if the user has it. */
+/** Why the user lacks a permission in this log, or else in every log; undefined if it's granted. */
 export function useRefusal(log?: string, right: "write" | "admin" = "write"): string | undefined {
   type Rights = Partial<Record<"reason" | "adminReason", string | null>>;
   const path = pathOf(log === undefined ? ["dashboard", "rights"] : ["logs", log, "rights"]);

@@ -1,5 +1,5 @@
 /**
- * The small parts that all pages share.
+ * The small components that all pages share.
  * Text from users only ever becomes a text node, and goes through `visible` first.
  */
 import type { ComponentChildren, VNode } from "preact";

@@ -1,5 +1,6 @@
 /**
- * Keeps late data from moving a button or a link away from under the pointer.
+ * Prevents layout shifts, so that late data doesn't move a button or a link away from under the
+ * pointer.
  *
  * - A part that is slow, such as a plot of events, comes last on its page, or has a fixed height.
  * - A part that is quick shows `Pending` until it knows its size.

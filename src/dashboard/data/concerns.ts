@@ -1,5 +1,5 @@
 /**
- * Words what needs attention in a log or a queue, and makes the rows of the overview.
+ * Describes what needs attention in a log or a queue, and makes the rows of the overview.
  * It doesn't touch the page.
  */
 import { cursorConcernOf, lostCountOf, queuesByConcern } from "../../common/api/concerns.js";

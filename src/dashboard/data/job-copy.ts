@@ -1,5 +1,5 @@
 /**
- * What a form starts with if it copies a job. It doesn't touch the page.
+ * Computes the initial values of the form that copies a job. It doesn't touch the page.
  * A copy must never differ from its job in a way that the user can't see.
  */
 import { delayHeaders } from "../../common/api/queues.js";

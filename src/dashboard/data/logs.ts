@@ -56,14 +56,14 @@ async function readPage(
   return pageOf(await round.text(recordsPath(log, parameters)));
 }
 
-/** Fetches the records of a stretch of offsets, or only the first of them. */
+/** Fetches the records of a range of offsets, or only the first of them. */
 type ReadRange = (stretch: Offsets, limit: number) => Promise<RecordPage>;
 
 function stretchReader(round: Round, log: LogDescription): ReadRange {
   return async ({ start, end }, limit) => readPage(round, log, { from: start, to: end, limit });
 }
 
-/** How to fetch the last records before a place. */
+/** How to fetch the last records before a position. */
 interface Backwards {
   /** Fetches those of the last offsets. */
   readonly read: (count: number) => Promise<RecordPage>;

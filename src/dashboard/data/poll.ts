@@ -1,5 +1,5 @@
 /**
- * Keeps data current by asking the node again and again.
+ * Keeps data current by polling the node.
  *
  * An open page must cost a node little, however many logs there are. So the pause after an answer
  * grows with the answer's size, and a hidden page rarely asks. After a failure, the last data stay,

@@ -1,7 +1,7 @@
 /**
  * Searches the partitions of a topic, or one log. The node does the work, a page at a time.
  *
- * The partitions take turns, and only one request is under way, so a search costs the node little.
+ * The partitions take turns, and only one request is in flight, so a search costs the node little.
  * A page counts only when it has arrived. So after a stop or a failure, the search goes on without
  * losing or repeating a record. It doesn't touch the page.
  */

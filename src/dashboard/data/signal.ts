@@ -1,6 +1,6 @@
 /**
- * A value outside of the components, such as the page's address.
- * Components that use it are drawn again when it changes.
+ * An observable value outside of the components, such as the page's address.
+ * Components that use it are rendered again when it changes.
  */
 import { useLayoutEffect, useState } from "preact/hooks";
 

@@ -1,6 +1,6 @@
 /**
- * The cluster as the node describes it: a verdict, the facts, the members, and how fast it appends.
- * On a gateway, the description comes from a member.
+ * The cluster as the node describes it: its health, the facts, the members, and how fast it
+ * appends. On a gateway, the description comes from a member.
  */
 import type { VNode } from "preact";
 

@@ -1,5 +1,5 @@
 /**
- * The cursors of a log, with their lag and holder, and the question before a reset.
+ * The cursors of a log, with their lag and holder, and the dialog that confirms a reset.
  * A reset names the ids of the log and the cursor, so it never moves a newer one with that name.
  */
 import type { VNode } from "preact";

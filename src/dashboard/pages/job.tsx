@@ -1,8 +1,8 @@
 /**
  * The page of one job: its state, its attempts, its value and its result.
  *
- * These come from three logs, each with its own rights and retention. So each part is fetched by
- * itself, and one that is missing never hides the others.
+ * These come from three logs, each with its own permissions and retention. So each part is fetched
+ * by itself, and one that is missing never hides the others.
  */
 import type { VNode } from "preact";
 

@@ -1,6 +1,6 @@
 /**
  * Creates a log, and shows, changes or deletes one. A change of a topic covers all its partitions,
- * and each question says so.
+ * and each confirmation dialog says so.
  */
 import type { VNode } from "preact";
 

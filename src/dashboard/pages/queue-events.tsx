@@ -124,7 +124,7 @@ function TurnOn({ queue, refusal }: InQueue): VNode {
   const submit = async (form: HTMLFormElement): Promise<string> => {
     const log = nameIn(form, "events");
     const path = pathOf(["logs", log]);
-    // Only a log that is missing needs the right to create it.
+    // Only a log that is missing needs permission to create it.
     await request(path).catch(async (error: unknown) =>
       problemOf(error).code === "unknown-log"
         ? requestCreation(path, newLog, `The log ${log}`)

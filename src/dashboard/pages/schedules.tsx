@@ -1,5 +1,5 @@
 /**
- * The schedules of a log, by name, and the question before one is deleted.
+ * The schedules of a log, by name, and the dialog that confirms a deletion.
  * A log may have 100 000 of them, so the page fetches only those that it shows.
  */
 import type { VNode } from "preact";

@@ -1,5 +1,5 @@
 /**
- * What the APIs for topics and brokers are made from, and how they work through a request. Each
+ * The dependencies and the request handling that the APIs for topics and brokers share. Each
  * topic of a request succeeds or fails by itself.
  */
 import type { Call } from "../../common/api/operations.js";
@@ -40,7 +40,7 @@ export interface AdminParts extends ApiParts<AdminServices> {
 
 /** How long a description waits for the leader. Clients need one most while there is no leader. */
 const catchUpMs = 500;
-/** How many changes of one request are under way at once. */
+/** How many changes of one request are in flight at once. */
 const togetherMax = 32;
 /** Even an item that is refused at once takes this long, in the units of `WorkBudget`. */
 const itemWork = 4;
@@ -53,7 +53,7 @@ export async function catchUp({ services, clock }: AdminParts): Promise<boolean>
   return end === "done";
 }
 
-/** @throws KafkaError if the caller lacks the right, or if no topic can have this name. */
+/** @throws KafkaError if the caller lacks the permission, or if no topic can have this name. */
 export function checkTopic(call: KafkaCall, right: Right, name: string): void {
   if (!call.may(right, name)) {
     const detail = `The caller needs the "${right}" permission for this topic.`;
@@ -122,7 +122,7 @@ export function audited(
   return result;
 }
 
-/** Runs a change of a topic, which needs the right `admin`. */
+/** Runs a change of a topic, which needs the `admin` permission. */
 export async function changeTopic(
   parts: AdminParts,
   call: KafkaCall,

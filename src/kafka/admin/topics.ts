@@ -6,7 +6,7 @@
  *
  * | API              | what its versions add                                                    |
  * | ---------------- | ------------------------------------------------------------------------ |
- * | CreateTopics     | 1 trials and error messages, 2 the throttle time, 4 -1 for a default,    |
+ * | CreateTopics     | 1 dry runs and error messages, 2 the throttle time, 4 -1 for a default,  |
  * |                  | 5 the flexible layout and the topic's settings, 7 the topic's id         |
  * | CreatePartitions | 2 the flexible layout                                                    |
  * | DeleteTopics     | 1 the throttle time, 4 the flexible layout, 5 error messages, 6 topic ids |
@@ -49,7 +49,7 @@ import { describeTopic, topicSettings } from "./settings.js";
 
 const throttleTimeMs = fixed(int32);
 const timeoutMs = fixed(int32);
-/** The handlers have checked the caller's rights. */
+/** The handlers have checked the caller's permissions. */
 const context = { scope: everyLog };
 
 const newTopic = struct({

@@ -1,7 +1,7 @@
 /**
- * The admin calls of Kafka 2.8 for features that are left out. Some clients send them without
- * asking for the offer, and would take a closed connection for a broken broker. So a list is
- * answered as empty, and a change is refused with its reason.
+ * The admin calls of Kafka 2.8 for unsupported features. Some clients send them without checking
+ * ApiVersions, and would take a closed connection for a broken broker. So a list is answered as
+ * empty, and a change is refused with its reason.
  *
  * | API                                     | what its versions add                         |
  * | --------------------------------------- | --------------------------------------------- |

@@ -124,7 +124,7 @@ function filterOf(names: readonly string[]): (name: string) => boolean {
   return (name) => wanted.size === 0 || wanted.has(name.toLowerCase());
 }
 
-/** Deleting a group needs the right `write` for all logs in which it has offsets. */
+/** Deleting a group needs the `write` permission for all logs in which it has offsets. */
 function mayDelete(call: KafkaCall, stored: readonly StoredOffset[]): boolean {
   const topics = stored.length === 0 ? [undefined] : stored.map(({ log }) => topicOf(log));
   return topics.every((topic) => call.may("write", topic));

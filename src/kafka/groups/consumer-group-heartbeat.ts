@@ -1,6 +1,7 @@
 /**
- * Refuses Kafka's newer protocol for groups, as a broker does that has it turned off. Without the
- * offer, a consumer with `group.protocol=consumer` would wait without an error (ADR-0087).
+ * Refuses Kafka's newer protocol for groups, like a broker that has it turned off. If the API
+ * weren't advertised, a consumer with `group.protocol=consumer` would wait without an error
+ * (ADR-0087).
  *
  * Version 1 adds a subscription by a regular expression.
  */

@@ -193,9 +193,9 @@ export class Coordinator {
     }
     const wantedMs = request.rebalanceTimeoutMs > 0 ? request.rebalanceTimeoutMs : sessionTimeoutMs;
     const rebalanceTimeoutMs = Math.min(wantedMs, rebalanceMsMax);
-    const profile = memberMetadataOf({ ...request, rebalanceTimeoutMs }, call);
+    const memberMetadata = memberMetadataOf({ ...request, rebalanceTimeoutMs }, call);
     if (group?.isFenced(request) === true) throw new KafkaError("fencedInstanceId");
-    if (group?.has(memberId) === true) return group.join(memberId, profile, call.signal);
+    if (group?.has(memberId) === true) return group.join(memberId, memberMetadata, call.signal);
     const known = this.findFor(call, groupId);
     // A static member that repeats its join takes its own place, so it needs no id first.
     const isStatic = request.instanceId !== null && this.#groupParts.hasStaticMembers();
@@ -205,7 +205,7 @@ export class Coordinator {
     }
     this.#offered.delete(memberId);
     const id = memberId === "" ? this.#newId(request) : memberId;
-    return (known ?? this.#create(groupId)).join(id, profile, call.signal);
+    return (known ?? this.#create(groupId)).join(id, memberMetadata, call.signal);
   }
 
   #newId({ clientId }: JoinRequest): string {
@@ -226,8 +226,8 @@ export class Coordinator {
     return this.#add(groupId, emptyGroupMetadata(this.#parts.store.generationFloor));
   }
 
-  #add(groupId: string, roster: GroupMetadata): Group {
-    const saved = new SavedGroup(groupId, roster, this.#groupParts);
+  #add(groupId: string, groupMetadata: GroupMetadata): Group {
+    const saved = new SavedGroup(groupId, groupMetadata, this.#groupParts);
     this.#groups.set(groupId, saved);
     return saved.group;
   }

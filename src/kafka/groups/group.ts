@@ -92,7 +92,7 @@ export interface GroupParts {
   readonly room: { bytes: number };
   /** False while instance ids have no effect. */
   readonly hasStaticMembers: () => boolean;
-  /** Called when the roster has changed, possibly in the middle of a step. */
+  /** Called when the group's metadata has changed, possibly in the middle of a step. */
   readonly onChange: () => void;
 }
 
@@ -129,17 +129,17 @@ export class Group {
   /** Ends the current phase of a rebalance. */
   #timer: Timer | undefined;
 
-  /** Goes on from a roster. Each member's session starts now. */
+  /** Resumes from saved group metadata. Each member's session starts now. */
   constructor(roster: GroupMetadata, parts: GroupParts) {
     this.#parts = parts;
     this.#generation = roster.generation;
     this.#protocolType = roster.protocolType;
     this.#protocol = roster.protocol;
     this.#leaderId = roster.leaderId;
-    for (const seat of roster.seats) {
-      const member = { ...seat, isNew: false };
-      this.#members.set(seat.id, member);
-      parts.room.bytes -= seat.profile.bytes + seat.assignment.length;
+    for (const assignedMember of roster.seats) {
+      const member = { ...assignedMember, isNew: false };
+      this.#members.set(assignedMember.id, member);
+      parts.room.bytes -= assignedMember.profile.bytes + assignedMember.assignment.length;
       this.#hear(member);
     }
     if (roster.seats.length > 0) this.#state = "Stable";
@@ -212,22 +212,23 @@ export class Group {
 
   /** The topics that its members subscribe to. */
   topics(): Set<string> {
-    return new Set(this.#profiles().flatMap(({ topics = [] }) => topics));
+    return new Set(this.#memberMetadata().flatMap(({ topics = [] }) => topics));
   }
 
   /** True if the caller may read everything that the members are known to work on. */
   isOpenTo(caller: Caller): boolean {
     if (caller.may("read")) return true;
-    if (this.#profiles().some((one) => one.topics === undefined && one.isUnlimited)) return false;
+    if (this.#memberMetadata().some((one) => one.topics === undefined && one.isUnlimited))
+      return false;
     return [...this.topics()].every((topic) => caller.may("read", topic));
   }
 
-  #profiles(): MemberMetadata[] {
+  #memberMetadata(): MemberMetadata[] {
     return Array.from(this.#members.values(), ({ profile }) => profile);
   }
 
   /**
-   * Adds a member, or takes its new profile. With a new id and a known instance id, it takes over
+   * Adds a member, or takes its new metadata. With a new id and a known instance id, it takes over
    * the place of that instance. Resolves when its next generation is complete.
    */
   async join(memberId: string, profile: MemberMetadata, signal: AbortSignal): Promise<Joined> {
@@ -267,7 +268,7 @@ export class Group {
       // Its metadata has changed, because it owns nothing now. Before the group is stable, the
       // group's leader may be assigning to the former id.
       const isSameWork = hasSameTopics(former, profile);
-      const isSameWay = chosenProtocol(this.#profiles()) === this.#protocol;
+      const isSameWay = chosenProtocol(this.#memberMetadata()) === this.#protocol;
       return this.#state === "Stable" && isSameWork && isSameWay;
     }
     // A member repeats its join if the answer was lost. The leader also joins to assign again.
@@ -277,7 +278,7 @@ export class Group {
 
   #checkJoin(known: Member | undefined, profile: MemberMetadata): void {
     const { room, membersMax } = this.#parts;
-    const others = this.#profiles().filter((other) => other !== known?.profile);
+    const others = this.#memberMetadata().filter((other) => other !== known?.profile);
     const isOtherType = others.length > 0 && profile.protocolType !== this.#protocolType;
     if (isOtherType || sharedProtocols([profile, ...others]).length === 0) {
       throw new KafkaError("inconsistentGroupProtocol");
@@ -447,7 +448,7 @@ export class Group {
   #complete(): void {
     const joined = [...this.#members.values()].filter(isWaiting);
     this.#generation = (this.#generation % generationMax) + 1;
-    this.#protocol = chosenProtocol(this.#profiles());
+    this.#protocol = chosenProtocol(this.#memberMetadata());
     this.#leaderId = (joined.find(({ id }) => id === this.#leaderId) ?? joined[0])?.id ?? "";
     this.#enter("CompletingRebalance");
     for (const member of joined) {
@@ -464,7 +465,7 @@ export class Group {
     this.#timer?.cancel();
     onChange();
     if (state === "Empty" || state === "Stable") return;
-    const timeoutsMs = this.#profiles().map(({ rebalanceTimeoutMs }) => rebalanceTimeoutMs);
+    const timeoutsMs = this.#memberMetadata().map(({ rebalanceTimeoutMs }) => rebalanceTimeoutMs);
     const limitMs = this.#isGathering ? gatherMs : Math.max(...timeoutsMs);
     this.#timer = clock.setTimer(limitMs, () => this.#endPhase());
   }

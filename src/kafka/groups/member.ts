@@ -44,8 +44,8 @@ const memberBytes = 1024;
 const itemBytes = 128;
 
 /** @throws KafkaError if the application has no protocols, or is too large. */
-export function memberMetadataOf(application: JoinMetadata, caller: Caller): MemberMetadata {
-  const { instanceId, clientId, clientHost, protocolType, protocols } = application;
+export function memberMetadataOf(join: JoinMetadata, caller: Caller): MemberMetadata {
+  const { instanceId, clientId, clientHost, protocolType, protocols } = join;
   if (protocolType === "" || protocols.length === 0 || protocols.length > protocolsMax) {
     throw new KafkaError("inconsistentGroupProtocol");
   }
@@ -58,8 +58,8 @@ export function memberMetadataOf(application: JoinMetadata, caller: Caller): Mem
     clientId,
     clientHost,
     protocolType,
-    sessionTimeoutMs: application.sessionTimeoutMs,
-    rebalanceTimeoutMs: application.rebalanceTimeoutMs,
+    sessionTimeoutMs: join.sessionTimeoutMs,
+    rebalanceTimeoutMs: join.rebalanceTimeoutMs,
     protocols: new Map(protocols.map(({ name, metadata }) => [name, copyOf(metadata)])),
     topics,
     isUnlimited: caller.may("read"),
@@ -68,7 +68,7 @@ export function memberMetadataOf(application: JoinMetadata, caller: Caller): Mem
   return withBytes(profile);
 }
 
-/** Adds the memory that a profile takes. */
+/** Adds the memory that a member's metadata takes. */
 export function withBytes(profile: Omit<MemberMetadata, "bytes">): MemberMetadata {
   const texts = textsOf(profile);
   const metadataBytes = [...profile.protocols.values()].reduce((sum, one) => sum + one.length, 0);

@@ -1,7 +1,7 @@
 /**
  * The APIs with which groups commit, fetch and delete their offsets.
  *
- * With the right `read`, a caller can only move cursors that a group has created. Moving other
+ * With the `read` permission, a caller can only move cursors that a group has created. Moving other
  * cursors and deleting any needs `write`, as in the other interfaces.
  */
 import { partitionName, topicOf } from "../../common/api/log-description.js";

@@ -2,7 +2,7 @@
  * A group whose changes are saved for the next leader. The group changes in memory at once, and its
  * entries follow. An answer that tells about a change waits for `saved` (ADR-0043).
  *
- * Invariants: one save is under way at a time, and it writes the group as it was at one moment.
+ * Invariants: one save is in flight at a time, and it writes the group as it was at one moment.
  * Nothing is saved after the term has ended.
  */
 import type { Timer } from "../../common/clock.js";
@@ -35,16 +35,16 @@ export class SavedGroup {
   #retry: Timer | undefined;
   #isClosed = false;
 
-  /** @param roster The group as the cluster has it. */
-  constructor(groupId: string, roster: GroupMetadata, parts: SavedGroupParts) {
+  /** @param groupMetadata The group as the cluster has it. */
+  constructor(groupId: string, groupMetadata: GroupMetadata, parts: SavedGroupParts) {
     this.#name = cursorNameOf(groupId);
     this.#parts = parts;
-    this.#rows = byId(roster.seats);
+    this.#rows = byId(groupMetadata.seats);
     const onChange = (): void => {
       this.#changeCount += 1;
       this.saveSoon();
     };
-    this.group = new Group(roster, { ...parts, onChange });
+    this.group = new Group(groupMetadata, { ...parts, onChange });
   }
 
   /** True if the cluster has all changes, or can't store groups yet. */
@@ -74,7 +74,7 @@ export class SavedGroup {
     this.group.close();
   }
 
-  /** Starts a save, or joins the one under way. */
+  /** Starts a save, or joins the one in flight. */
   async #saveOnce(): Promise<void> {
     this.#saving ??= this.#save();
     return this.#saving;
@@ -111,7 +111,7 @@ export class SavedGroup {
     for (const portion of portions) {
       if (this.#isClosed)
         throw new ProglogError("not-leader", "This node is no longer the leader.");
-      const members = portion.seats.map((seat) => rowOf(group, seat));
+      const members = portion.seats.map((member) => rowOf(group, member));
       // A leader that gets only the first entries must start a rebalance.
       const change = { ...row, isStable: isStable && portion === portions.at(-1), members };
       await this.#parts.store.save(change, portion.bytes + seats.length * idBytes);
@@ -122,7 +122,7 @@ export class SavedGroup {
 }
 
 function byId(seats: readonly AssignedMember[]): Map<string, AssignedMember> {
-  return new Map(seats.map((seat) => [seat.id, seat]));
+  return new Map(seats.map((member) => [member.id, member]));
 }
 
 /** Divides members among entries. There is at least one entry. */
@@ -132,13 +132,13 @@ function portionsOf(
 ): { seats: AssignedMember[]; bytes: number }[] {
   let last = { seats: [] as AssignedMember[], bytes: 0 };
   const portions = [last];
-  for (const seat of seats) {
+  for (const member of seats) {
     if (last.bytes >= entryBytes) {
       last = { seats: [], bytes: 0 };
       portions.push(last);
     }
-    last.seats.push(seat);
-    last.bytes += seat.profile.bytes + seat.assignment.length;
+    last.seats.push(member);
+    last.bytes += member.profile.bytes + member.assignment.length;
   }
   return portions;
 }

@@ -3,9 +3,10 @@
  * connection.
  *
  * librdkafka takes the success of a batch as that of all earlier ones, and it may end or send
- * records twice if it's told of a gap. So the answer to a batch depends on its predecessor's fate.
+ * records twice if it's told of a gap. So the answer to a batch depends on its predecessor's
+ * outcome.
  *
- * Invariant: only batches that are under way or have failed are kept, and only the newest of those.
+ * Invariant: only batches that are in flight or have failed are kept, and only the newest of those.
  */
 import { wrapSequence } from "../../state-machine/kafka-sequences.js";
 import { codes } from "../wire/codes.js";
@@ -17,7 +18,7 @@ export interface BatchOutcome {
   /** The sequence that follows the batch. */
   readonly end: number;
   readonly isWritten: Promise<boolean>;
-  /** The code of its answer; undefined while it's under way. */
+  /** The code of its answer; undefined while it's in flight. */
   errorCode: number | undefined;
 }
 
@@ -49,7 +50,7 @@ export class BatchChains {
     const sequence = batch.readInt32BE(batchAt.sequence);
     const last = this.#newer.get(key) ?? this.#older.get(key);
     let resolve: (isWritten: boolean) => void;
-    const fate: BatchOutcome = {
+    const outcome: BatchOutcome = {
       end: (sequence + batch.readInt32BE(batchAt.count)) % wrapSequence,
       isWritten: new Promise((done) => (resolve = done)),
       errorCode: undefined,
@@ -59,12 +60,12 @@ export class BatchChains {
       this.#older = this.#newer;
       this.#newer = new Map();
     }
-    this.#newer.set(key, fate);
+    this.#newer.set(key, outcome);
     const settle = (errorCode: number): void => {
       const isWritten = errorCode === codes.none;
-      fate.errorCode = errorCode;
+      outcome.errorCode = errorCode;
       resolve(isWritten);
-      if (isWritten && this.#newer.get(key) === fate) this.#newer.delete(key);
+      if (isWritten && this.#newer.get(key) === outcome) this.#newer.delete(key);
     };
     return { before: last?.end === sequence ? last : undefined, settle };
   }

@@ -39,12 +39,12 @@ export class BatchEncoder {
   count = 0;
   /** The offset after the last record; 0 without records. */
   endOffset = 0;
-  readonly #room: SizeLimit;
+  readonly #limit: SizeLimit;
   readonly #sink = new Sink({ expected: 0, max: Infinity });
   #open: OpenBatch | undefined;
 
-  constructor(room: SizeLimit) {
-    this.#room = room;
+  constructor(limit: SizeLimit) {
+    this.#limit = limit;
   }
 
   /** Returns the batches so far. */
@@ -55,7 +55,7 @@ export class BatchEncoder {
 
   /** How many more bytes fit. */
   get bytesLeft(): number {
-    return Math.max(0, this.#room.bytesMax - this.#sink.length);
+    return Math.max(0, this.#limit.bytesMax - this.#sink.length);
   }
 
   /** Gets the memory for a batch in one piece, before its parts are added. */
@@ -119,9 +119,9 @@ export class BatchEncoder {
       (attributes & hasHeaders) === 0 ? 1 : headersSize(records, headersAt, attributes);
     const placeBytes = 1 + signedBytes(laterMs) + signedBytes(laterOffsets);
     const bytes = placeBytes + fieldSize(keyBytes) + fieldSize(valueBytes) + headerBytes;
-    const isOwed = this.count === 0 && this.#room.takesFirst;
+    const isOwed = this.count === 0 && this.#limit.takesFirst;
     const recordBytes = fieldSize(bytes);
-    if (sink.length + recordBytes > this.#room.bytesMax && !isOwed) return false;
+    if (sink.length + recordBytes > this.#limit.bytesMax && !isOwed) return false;
     sink.room(recordBytes);
     sink.signed(bytes);
     sink.byte(0);

@@ -1,9 +1,9 @@
 /**
  * Reads evicted records for fetches, in the background. So a fetch never waits for the bucket while
- * it has other records, and holds no place or memory that other fetches need. If a read takes
+ * it has other records, and holds no permit or memory that other fetches need. If a read takes
  * longer than its fetch, the connection's next fetch gets the result.
  *
- * Invariant: records are kept only while their read has one of a limited number of places.
+ * Invariant: records are kept only while their read has one of a limited number of permits.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { isHole } from "../../common/record.js";
@@ -27,12 +27,12 @@ type ColdResult = { readonly batches: readonly RecordBatch[] } | { readonly erro
 
 export const coldBytesMax = 2 * 1024 * 1024;
 const limits = { placesMax: 32, waitingMax: 4096 };
-/** How long a result waits for its fetch: while others need its place, and at most. */
+/** How long a result waits for its fetch: while others need its permit, and at most. */
 const keptMs = { crowded: 1000, most: 60_000 };
 
 export class ColdRead {
   readonly request: ColdRequest;
-  /** Undefined while the read is under way. */
+  /** Undefined while the read is in flight. */
   result: ColdResult | undefined;
   /** Called when there is a result. A connection has only one fetch at a time. */
   onResult: (() => void) | undefined;
@@ -47,12 +47,12 @@ export class ColdRead {
   }
 
   /** Never rejects. */
-  async run(places: ColdReadPermits, clock: Clock): Promise<void> {
+  async run(permits: ColdReadPermits, clock: Clock): Promise<void> {
     const { signal } = this.#ending;
     const batches: RecordBatch[] = [];
     let result: ColdResult = { batches };
     try {
-      const free = await places.take(signal);
+      const free = await permits.take(signal);
       await this.#readInto(batches).finally(() => {
         // An error needs no memory.
         if (batches.length === 0 || signal.aborted) free();
@@ -66,7 +66,7 @@ export class ColdRead {
     this.result = result;
     const sinceMs = clock.now();
     const look = (): void => {
-      const isInTheWay = this.#free !== undefined && !places.hasPlace;
+      const isInTheWay = this.#free !== undefined && !permits.hasPlace;
       if (isInTheWay || clock.now() - sinceMs >= keptMs.most) this.end();
       else this.#timer = clock.setTimer(keptMs.crowded, look);
     };
@@ -86,7 +86,7 @@ export class ColdRead {
     }
   }
 
-  /** Drops the records, and gives up the place. */
+  /** Drops the records, and releases the permit. */
   end(): void {
     if (this.#ending.signal.aborted) return;
     this.#ending.abort();
@@ -99,13 +99,13 @@ export class ColdRead {
 
 export class ColdReads {
   readonly #clock: Clock;
-  readonly #places: ColdReadPermits;
+  readonly #permits: ColdReadPermits;
   /** By the signal of their connection, and by their log. */
   readonly #reads = new WeakMap<AbortSignal, Map<number, ColdRead>>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
-    this.#places = new ColdReadPermits(clock, limits);
+    this.#permits = new ColdReadPermits(clock, limits);
   }
 
   /** The read that an earlier fetch has started for this request. Any other one of the log ends. */
@@ -122,7 +122,7 @@ export class ColdReads {
     reads.get(request.log)?.end();
     const read = new ColdRead(request, () => reads.delete(request.log));
     reads.set(request.log, read);
-    void read.run(this.#places, this.#clock);
+    void read.run(this.#permits, this.#clock);
     return read;
   }
 

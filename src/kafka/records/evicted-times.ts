@@ -1,8 +1,8 @@
 /**
  * Searches the evicted segments of a log by their records' own times (see time-index.ts).
  *
- * A segment's ref has its highest time, and its marks have that of each stretch. So a search reads
- * one object's index and one stretch, and needs to remember nothing. Only the stretch in which the
+ * A segment's ref has its highest time, and its marks have that of each range. So a search reads
+ * one object's index and one range, and needs to remember nothing. Only the range in which the
  * log starts may be read in vain, because its highest time may be that of a trimmed record.
  */
 import type { RecordBatch } from "../../common/record.js";
@@ -42,7 +42,7 @@ async function stretchesOf(parts: EvictedTimesParts, ref: StoredRef): Promise<Ti
     .filter(({ to }) => to > parts.startOffset);
 }
 
-/** Reads the stretches that may have a record of this time or a later one, in order. */
+/** Reads the ranges that may have a record of this time or a later one, in order. */
 export async function* evictedSlicesWith(
   parts: EvictedTimesParts,
   timeMs: number,

@@ -161,7 +161,7 @@ class FetchCall {
   readonly #topics: readonly (FetchPartition["topic"] & {
     readonly places: readonly FetchPartition[];
   })[];
-  readonly #places: readonly FetchPartition[];
+  readonly #partitions: readonly FetchPartition[];
   #countedBytes = 0;
 
   constructor(parts: RecordParts, shared: Shared, asked: Request, call: KafkaCall) {
@@ -178,7 +178,7 @@ class FetchCall {
         return { topic: named, index, offset, bytesMax: Math.max(0, bytesMax), ...state };
       }),
     }));
-    this.#places = this.#topics.flatMap(({ places }) => places);
+    this.#partitions = this.#topics.flatMap(({ places }) => places);
   }
 
   async answer(): Promise<ValueOf<typeof response>["topics"]> {
@@ -198,28 +198,28 @@ class FetchCall {
   /** Finds the logs and checks the offsets, after a step. @returns True if nothing is wrong. */
   async #look(step: () => Promise<void>): Promise<boolean> {
     const checkLeader = await onLeader(this.#parts, step);
-    for (const place of this.#places) {
+    for (const target of this.#partitions) {
       const turn = this.#lane.take(lookWork);
       if (turn !== undefined) await turn;
       try {
         if (this.#call.version < versionMin) throw new KafkaError("unsupportedVersion");
         checkLeader();
         const log = logOf(this.#parts, this.#call, "read", {
-          topic: this.#nameOf(place),
-          index: place.index,
+          topic: this.#nameOf(target),
+          index: target.index,
         });
         const service = this.#parts.services.logs.records(log);
         const { startOffset, endOffset } = service.bounds();
-        const isInside = place.offset >= startOffset && place.offset <= endOffset;
+        const isInside = target.offset >= startOffset && target.offset <= endOffset;
         if (!isInside) throw new KafkaError("offsetOutOfRange");
-        place.found = { log, service };
-        place.errorCode = codes.none;
+        target.found = { log, service };
+        target.errorCode = codes.none;
       } catch (error) {
-        fail(place, error);
+        fail(target, error);
         await this.#lane.take(readWork);
       }
     }
-    return this.#places.every(({ found }) => found !== undefined);
+    return this.#partitions.every(({ found }) => found !== undefined);
   }
 
   #nameOf({ topic: { name, id } }: FetchPartition): string {
@@ -235,13 +235,13 @@ class FetchCall {
     const { signal } = this.#call;
     const unread: [NonNullable<FetchPartition["cold"]>, ColdRequest][] = [];
     let bytesLeft = Math.max(1, Math.min(this.#request.bytesMax, answerBytesMax));
-    for (const place of this.#places) {
-      const { found, offset } = place;
+    for (const target of this.#partitions) {
+      const { found, offset } = target;
       if (!found || !logs.has(found.log) || offset >= logs.localOffsetOf(found.log)) continue;
-      const bytesMax = Math.max(smallBatchBytes, Math.min(place.bytesMax, coldBytesMax));
+      const bytesMax = Math.max(smallBatchBytes, Math.min(target.bytesMax, coldBytesMax));
       const asked = { ...found, generation: logs.generationOf(found.log), offset, bytesMax };
-      place.cold = { read: this.#coldReads.find(signal, asked) };
-      if (place.cold.read === undefined) unread.push([place.cold, asked]);
+      target.cold = { read: this.#coldReads.find(signal, asked) };
+      if (target.cold.read === undefined) unread.push([target.cold, asked]);
       else bytesLeft -= bytesMax;
     }
     if (unread.length === 0 || signal.aborted) return;
@@ -256,7 +256,7 @@ class FetchCall {
   /** Waits as the request says, but only until a read of evicted records has ended. */
   async #wait(): Promise<void> {
     const { signal } = this.#call;
-    const reads = this.#places.flatMap(({ cold }) => cold?.read ?? []);
+    const reads = this.#partitions.flatMap(({ cold }) => cold?.read ?? []);
     if (reads.length === 0) return this.#waitForBytes(this.#request, signal);
     if (signal.aborted || reads.some(({ result }) => result !== undefined)) return;
     const waiting = new AbortController();
@@ -264,7 +264,9 @@ class FetchCall {
     for (const read of reads) read.onResult = end;
     signal.addEventListener("abort", end);
     const { waitMs, bytesMin } = this.#request;
-    const isEmpty = this.#places.every((place) => place.cold ?? place.offset >= endOf(place));
+    const isEmpty = this.#partitions.every(
+      (target) => target.cold ?? target.offset >= endOf(target),
+    );
     const longer = { waitMs: Math.max(waitMs, coldWaitMsMin), bytesMin: Math.max(bytesMin, 1) };
     try {
       await this.#waitForBytes(isEmpty ? longer : this.#request, waiting.signal);
@@ -282,7 +284,7 @@ class FetchCall {
     const { clock, services, brokers } = this.#parts;
     const deadlineMs = clock.now() + Math.min(asked.waitMs, waitMsMax);
     const bytesMin = Math.min(asked.bytesMin, this.#request.bytesMax, answerBytesMax);
-    const logs = this.#places.flatMap(({ found }) => found?.log ?? []);
+    const logs = this.#partitions.flatMap(({ found }) => found?.log ?? []);
     while (this.#countedBytes < bytesMin && clock.now() < deadlineMs) {
       const isGone = logs.some((log) => services.topics.partitionOf(log) === undefined);
       if (isGone || !brokers.isLeader()) {
@@ -290,40 +292,42 @@ class FetchCall {
         return;
       }
       // No record can arrive between this check and the start of the wait.
-      const grown = this.#places.filter((place) => !place.cold && place.countedTo < endOf(place));
+      const grown = this.#partitions.filter(
+        (target) => !target.cold && target.countedTo < endOf(target),
+      );
       const limits = { timeoutMs: deadlineMs - clock.now(), signal };
       if (grown.length === 0 && (await services.waits.forChange(logs, limits)) !== "done") return;
       await this.#lane.take(lookWork * logs.length);
       // Any record is enough for most requests.
       if (grown.length > 0 && bytesMin === 1) return;
-      for (const place of grown) if (!(await this.#count(place, bytesMin))) return;
+      for (const target of grown) if (!(await this.#count(target, bytesMin))) return;
     }
   }
 
   /** Counts a partition's new bytes, up to what is needed. @returns False if it has an error. */
-  async #count(place: FetchPartition, bytesMin: number): Promise<boolean> {
-    const { found } = place;
+  async #count(target: FetchPartition, bytesMin: number): Promise<boolean> {
+    const { found } = target;
     if (found === undefined || this.#countedBytes >= bytesMin) return true;
     try {
       await this.#reads.run(this.#call.signal, async () => {
-        for await (const batch of batchesFrom(found.service, place.countedTo, { beforeCold })) {
+        for await (const batch of batchesFrom(found.service, target.countedTo, { beforeCold })) {
           await this.#lane.take(1 + batch.records.length / 8192);
-          place.countedTo = batch.offset + batch.count;
+          target.countedTo = batch.offset + batch.count;
           this.#countedBytes += batch.records.length;
           if (this.#countedBytes >= bytesMin) break;
         }
       });
       return true;
     } catch (error) {
-      if (error !== justEvicted) fail(place, error);
+      if (error !== justEvicted) fail(target, error);
       return false;
     }
   }
 
   /** Reads the records of the partitions in turn, until the answer is full. */
   async #fill(): Promise<void> {
-    const places = this.#places.filter(
-      (place) => place.offset < endOf(place) && (!place.cold || place.cold.read?.result),
+    const places = this.#partitions.filter(
+      (target) => target.offset < endOf(target) && (!target.cold || target.cold.read?.result),
     );
     if (places.length === 0) return;
     const allowed = places.reduce((sum, { bytesMax }) => sum + bytesMax, 0);
@@ -333,25 +337,25 @@ class FetchCall {
     // A client doesn't expect our limit, so it may always name the same partitions first.
     const first = bytesMax < askedBytes ? randomInteger(this.#parts.random, places.length) : 0;
     let filled = 0;
-    for (const place of [...places.slice(first), ...places.slice(0, first)]) {
+    for (const target of [...places.slice(first), ...places.slice(0, first)]) {
       if (filled > 0 && filled >= bytesMax) break;
-      const room = {
-        bytesMax: Math.min(place.bytesMax, bytesMax - filled),
+      const limit = {
+        bytesMax: Math.min(target.bytesMax, bytesMax - filled),
         takesFirst: filled === 0,
       };
-      const isCut = await this.#read(place, new BatchEncoder(room));
+      const isCut = await this.#read(target, new BatchEncoder(limit));
       // Otherwise, each further partition would be read only to find that nothing fits.
-      if (isCut && room.bytesMax === bytesMax - filled) break;
-      filled += place.records.length;
+      if (isCut && limit.bytesMax === bytesMax - filled) break;
+      filled += target.records.length;
     }
   }
 
-  /** @returns True if records were left behind for lack of room. */
-  async #read(place: FetchPartition, encoder: BatchEncoder): Promise<boolean> {
-    const { found, offset } = place;
+  /** @returns True if records were left behind because of the size limit. */
+  async #read(target: FetchPartition, encoder: BatchEncoder): Promise<boolean> {
+    const { found, offset } = target;
     const { signal } = this.#call;
     if (found === undefined || signal.aborted) return false;
-    const coldRead = place.cold?.read;
+    const coldRead = target.cold?.read;
     let isCut = false;
     const read = async (span: Span | undefined): Promise<void> => {
       await this.#lane.take(readWork);
@@ -360,7 +364,7 @@ class FetchCall {
         : batchesFrom(found.service, offset, { span, beforeCold });
       for await (const batch of batches) {
         const hasEnough = !(await this.#add(batch, encoder));
-        isCut = hasEnough && encoder.endOffset < endOf(place);
+        isCut = hasEnough && encoder.endOffset < endOf(target);
         if (hasEnough || signal.aborted) break;
       }
       span?.set({ "messaging.batch.message_count": encoder.count });
@@ -369,12 +373,12 @@ class FetchCall {
       await this.#reads.run(signal, async () => traced(this.#parts, "Fetch", read));
     } catch (error) {
       // After some records, the next request finds the error.
-      if (encoder.count === 0 && error !== justEvicted) fail(place, error);
+      if (encoder.count === 0 && error !== justEvicted) fail(target, error);
     }
     // Records that didn't fit stay for the next fetch.
     if (encoder.count > 0 || !isCut) coldRead?.end();
     // An empty view would keep the encoder's memory.
-    if (encoder.count > 0) place.records = encoder.finish();
+    if (encoder.count > 0) target.records = encoder.finish();
     return isCut;
   }
 
@@ -404,9 +408,9 @@ async function beforeCold(): Promise<void> {
   return Promise.reject(justEvicted);
 }
 
-function fail(place: FetchPartition, error: unknown): void {
-  place.found = undefined;
-  place.errorCode = failureOf(error, "partition").errorCode;
+function fail(target: FetchPartition, error: unknown): void {
+  target.found = undefined;
+  target.errorCode = failureOf(error, "partition").errorCode;
 }
 
 function endOf({ found }: FetchPartition): number {

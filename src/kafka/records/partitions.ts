@@ -36,7 +36,8 @@ export interface Partition {
 /**
  * The number of a partition's log, as far as this node knows.
  *
- * @throws KafkaError if the caller lacks the right, the node doesn't lead, or there is no such log.
+ * @throws KafkaError if the caller lacks the permission, the node doesn't lead, or there is no such
+ *   log.
  */
 export function logOf(
   { services, brokers }: RecordParts,

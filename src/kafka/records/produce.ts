@@ -3,7 +3,7 @@
  *
  * Invariants: the batches of a connection are proposed in the order in which they arrived, and the
  * next request starts before they are committed. Every append waits for its commit, whatever `acks`
- * says. While the leader has no room, the connection's next request waits. A batch is only
+ * says. While the leader has no capacity, the connection's next request waits. A batch is only
  * acknowledged if its producer's previous batch is in the log.
  *
  * Versions 0 to 2 carry old formats of records, and get `UNSUPPORTED_VERSION`. Version 3 adds
@@ -219,8 +219,8 @@ class ProduceCall {
     return this.#parts.clock.now() >= this.#deadlineMs || this.#call.signal.aborted;
   }
 
-  /** Calls `propose` as soon as the leader has room, before another request can take it. */
-  async #withRoom(length: number, propose: () => Promise<Outcome>): Promise<Proposed> {
+  /** Calls `propose` as soon as the leader has capacity, before another request can take it. */
+  async #withCapacity(length: number, propose: () => Promise<Outcome>): Promise<Proposed> {
     const { services, clock } = this.#parts;
     while (!this.#isOver && !services.waits.hasRoom(length)) {
       const timeoutMs = this.#deadlineMs - clock.now();
@@ -236,7 +236,7 @@ class ProduceCall {
     const timeoutMs = this.#timeoutMs;
     if (producer === undefined) {
       const append = { records, hasDetails: true, timeoutMs };
-      return this.#withRoom(records.length, async () =>
+      return this.#withCapacity(records.length, async () =>
         this.#append(prepared, async (span) => logs.records(log).produce({ ...append, span })),
       );
     }
@@ -250,7 +250,7 @@ class ProduceCall {
     const compared = await gapless.compare(sequenced);
     const { rest } = compared;
     const append = async (span?: Span): Promise<AppendReceipt> => gapless.append(compared, span);
-    return this.#withRoom(rest?.records.length ?? 0, async () =>
+    return this.#withCapacity(rest?.records.length ?? 0, async () =>
       following(before, await this.#append({ ...prepared, producer: rest?.producer }, append)),
     );
   }

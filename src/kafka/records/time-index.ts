@@ -29,7 +29,7 @@ import { evictedSlicesWith, highestEvicted } from "./evicted-times.js";
 import type { EvictedTimesParts } from "./evicted-times.js";
 import { batchesFrom } from "./partitions.js";
 
-const stretchBytes = 1024 * 1024;
+const rangeBytes = 1024 * 1024;
 
 export interface TimedOffset {
   readonly offset: number;
@@ -64,8 +64,8 @@ export class TimeIndex {
   /** Each connection waits for at most one search. */
   readonly #searches = new Semaphore({ placesMax: 1, waitingMax: Infinity });
   /** By the base offset of their segment. They have no gaps, and may reach beyond its end. */
-  readonly #stretches = new Map<number, TimedRange[]>();
-  /** The log's generation before the first of these stretches was read. */
+  readonly #ranges = new Map<number, TimedRange[]>();
+  /** The log's generation before the first of these ranges was read. */
   #generation = 0;
 
   constructor(parts: TimeIndexParts) {
@@ -123,7 +123,7 @@ export class TimeIndex {
   /** The segments from an offset on. The highest time of the last one isn't known. */
   async #segments(from: number): Promise<readonly SegmentTime[]> {
     const generation = this.#parts.generation();
-    if (generation !== this.#generation) this.#stretches.clear();
+    if (generation !== this.#generation) this.#ranges.clear();
     this.#generation = generation;
     const { endOffset } = this.#parts.records.bounds();
     const sealed = await this.#parts.sealed().catch(noneIfDamaged);
@@ -131,7 +131,7 @@ export class TimeIndex {
     const startOffset = Math.max(from, this.#startOffset);
     const segments = [...sealed, active].filter((one) => one.endOffset > startOffset);
     const kept = new Set(segments.map(({ baseOffset }) => baseOffset));
-    for (const base of this.#stretches.keys()) if (!kept.has(base)) this.#stretches.delete(base);
+    for (const base of this.#ranges.keys()) if (!kept.has(base)) this.#ranges.delete(base);
     return segments;
   }
 
@@ -147,7 +147,7 @@ export class TimeIndex {
 
   /** Reads the parts of a segment that may have a record of this time or a later one. */
   async *#slicesWith(segment: SegmentTime, timeMs: number): AsyncGenerator<RecordBatch, void> {
-    for (const { from, to, latest } of this.#stretchesOf(segment)) {
+    for (const { from, to, latest } of this.#rangesOf(segment)) {
       if (latest.timeMs >= timeMs) yield* this.#slices(from, to);
     }
     for await (const slice of this.#unseen(segment)) {
@@ -163,42 +163,42 @@ export class TimeIndex {
     for (const segment of hopes.sort(byRank)) {
       if (byRank(best, segment) < 0) break;
       for await (const slice of this.#unseen(segment)) this.#note(segment, slice);
-      for (const stretch of this.#stretchesOf(segment)) {
-        if (stretch.latest.offset < this.#startOffset) await this.#refresh(stretch);
-        if (byRank(stretch.latest, best) < 0) best = stretch.latest;
+      for (const range of this.#rangesOf(segment)) {
+        if (range.latest.offset < this.#startOffset) await this.#refresh(range);
+        if (byRank(range.latest, best) < 0) best = range.latest;
       }
     }
     return best === nothing ? undefined : best;
   }
 
-  /** Finds the highest time among the records of a stretch that aren't trimmed. */
-  async #refresh(stretch: TimedRange): Promise<void> {
+  /** Finds the highest time among the records of a range that aren't trimmed. */
+  async #refresh(range: TimedRange): Promise<void> {
     let latest = nothing;
-    for await (const slice of this.#slices(stretch.from, stretch.to)) {
+    for await (const slice of this.#slices(range.from, range.to)) {
       latest = latestWith(latest, slice);
     }
-    stretch.latest = latest;
+    range.latest = latest;
   }
 
-  #stretchesOf({ baseOffset }: SegmentTime): TimedRange[] {
-    const stretches = this.#stretches.get(baseOffset) ?? [];
-    this.#stretches.set(baseOffset, stretches);
-    return stretches;
+  #rangesOf({ baseOffset }: SegmentTime): TimedRange[] {
+    const ranges = this.#ranges.get(baseOffset) ?? [];
+    this.#ranges.set(baseOffset, ranges);
+    return ranges;
   }
 
-  /** Reads the part of a segment that has no stretches yet. */
+  /** Reads the part of a segment that has no ranges yet. */
   #unseen(segment: SegmentTime): AsyncGenerator<RecordBatch, void> {
-    const from = this.#stretchesOf(segment).at(-1)?.to ?? segment.baseOffset;
+    const from = this.#rangesOf(segment).at(-1)?.to ?? segment.baseOffset;
     return this.#slices(from, segment.endOffset);
   }
 
-  /** Adds the next slice of a segment to its stretches. */
+  /** Adds the next slice of a segment to its ranges. */
   #note(segment: SegmentTime, slice: RecordBatch): void {
-    const stretches = this.#stretchesOf(segment);
-    let last = stretches.at(-1);
-    if (last === undefined || last.bytes >= stretchBytes) {
+    const ranges = this.#rangesOf(segment);
+    let last = ranges.at(-1);
+    if (last === undefined || last.bytes >= rangeBytes) {
       last = { from: slice.offset, to: slice.offset, bytes: 0, latest: nothing };
-      stretches.push(last);
+      ranges.push(last);
     }
     last.to = slice.offset + slice.count;
     last.bytes += slice.records.length;

@@ -1,5 +1,5 @@
 /**
- * Keeps a Produce request to the settings of its topic.
+ * Enforces a topic's settings on Produce requests.
  *
  * Release 0.3.0 ignored the limits on times and replicas. They start with format 4, so that they
  * don't stop writes while the nodes restart for the upgrade.

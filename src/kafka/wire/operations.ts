@@ -30,7 +30,7 @@ const granted = {
   cluster: { read: ["describe", "describeConfigs"], write: ["idempotentWrite"], admin: ["create"] },
 } as const satisfies Record<string, Record<Exclude<Right, "node">, readonly (keyof typeof bits)[]>>;
 
-/** The operations on a resource of a caller for whom `has` says which rights it has there. */
+/** The operations on a resource of a caller for whom `has` says which permissions it has there. */
 export function allowedOperations(
   resource: keyof typeof granted,
   has: (right: Right) => boolean,

@@ -27,26 +27,26 @@ export class Writer {
   }
 
   int8(value: number): void {
-    this.#at = this.#room(1).writeInt8(value, this.#at);
+    this.#at = this.#reserve(1).writeInt8(value, this.#at);
   }
 
   int16(value: number): void {
-    this.#at = this.#room(2).writeInt16BE(value, this.#at);
+    this.#at = this.#reserve(2).writeInt16BE(value, this.#at);
   }
 
   int32(value: number): void {
-    this.#at = this.#room(4).writeInt32BE(value, this.#at);
+    this.#at = this.#reserve(4).writeInt32BE(value, this.#at);
   }
 
   int64(value: number): void {
     const fitting = Math.min(value, int64Max);
     const high = Math.floor(fitting / 2 ** 32);
     this.int32(high);
-    this.#at = this.#room(4).writeUInt32BE(fitting - high * 2 ** 32, this.#at);
+    this.#at = this.#reserve(4).writeUInt32BE(fitting - high * 2 ** 32, this.#at);
   }
 
   varint(value: number): void {
-    const piece = this.#room(5);
+    const piece = this.#reserve(5);
     let rest = value;
     for (; rest >= 0x80; rest >>>= 7) piece[this.#at++] = (rest & 0x7f) | 0x80;
     piece[this.#at++] = rest;
@@ -62,7 +62,7 @@ export class Writer {
   /** Adds bytes, which mustn't change afterwards. */
   put(bytes: Buffer): void {
     if (bytes.length < sharedBytesMin) {
-      const piece = this.#room(bytes.length);
+      const piece = this.#reserve(bytes.length);
       this.#at += bytes.copy(piece, this.#at);
       return;
     }
@@ -81,7 +81,7 @@ export class Writer {
     return this.#pieces;
   }
 
-  #room(length: number): Buffer {
+  #reserve(length: number): Buffer {
     if (this.#piece.length - this.#at >= length) return this.#piece;
     this.#cut();
     const grown = Math.min(4 * this.#piece.length, pieceBytesMax);

@@ -1,10 +1,10 @@
 /**
- * A stand-in is a temporary key index, used while the real one is stuck at unreadable records. A
- * stand-in covers only the segments after the last unreadable one. So it knows the newest records
- * of the keys that it has, and nothing about other keys.
+ * A fallback index is a temporary key index, used while the real one is stuck at unreadable
+ * records. It covers only the segments after the last unreadable one. So it knows the newest
+ * records of the keys that it has, and nothing about other keys.
  *
- * A stand-in is built when a call needs it. Its files are deleted when the real index recovers,
- * during a wipe, and at startup.
+ * A fallback index is built when a call needs it. Its files are deleted when the real index
+ * recovers, during a wipe, and at startup.
  */
 import { ProglogError } from "../../common/errors.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
@@ -28,7 +28,7 @@ const directory = "keys-later";
 
 export class FallbackKeyIndexes {
   readonly #parts: FallbackKeyIndexesParts;
-  readonly #standIns = new Map<number, FallbackIndex>();
+  readonly #fallbacks = new Map<number, FallbackIndex>();
   /** The tail of the promise chain that serializes opening and deleting. It never rejects. */
   #changing: Promise<unknown> = Promise.resolve();
   #mayHaveFiles = true;
@@ -39,11 +39,11 @@ export class FallbackKeyIndexes {
   }
 
   find(log: number): KeyIndex | undefined {
-    return this.#standIns.get(log)?.index;
+    return this.#fallbacks.get(log)?.index;
   }
 
   /**
-   * Builds a log's stand-in up to an offset.
+   * Builds a log's fallback index up to an offset.
    *
    * @param from Where the real index is stuck.
    * @throws DiskError, ProglogError
@@ -65,20 +65,20 @@ export class FallbackKeyIndexes {
   }
 
   async #open(log: number, offset: number): Promise<FallbackIndex> {
-    const known = this.#standIns.get(log);
+    const known = this.#fallbacks.get(log);
     if (this.#isClosed) throw new ProglogError("unavailable", "The node is stopping.");
     if (known !== undefined) return known;
-    if (this.#standIns.size === 0) await this.#clear();
+    if (this.#fallbacks.size === 0) await this.#clear();
     this.#mayHaveFiles = true;
     const start = { offset };
     const index = await this.#parts.open(log, `${directory}/${log}`, () => start.offset);
-    this.#standIns.set(log, { index, start });
+    this.#fallbacks.set(log, { index, start });
     return { index, start };
   }
 
-  /** Durably deletes all stand-ins, unless all of them are still needed. @throws DiskError */
+  /** Durably deletes all fallback indexes, unless all are still needed. @throws DiskError */
   async clearUnless(isNeeded: (log: number) => boolean): Promise<void> {
-    const logs = [...this.#standIns.keys()];
+    const logs = [...this.#fallbacks.keys()];
     if (!this.#mayHaveFiles || (logs.length > 0 && logs.every(isNeeded))) return;
     await this.#inTurn(async () => this.#clear());
   }
@@ -94,8 +94,8 @@ export class FallbackKeyIndexes {
   }
 
   async #closeAll(): Promise<void> {
-    const all = [...this.#standIns.values()];
-    this.#standIns.clear();
+    const all = [...this.#fallbacks.values()];
+    this.#fallbacks.clear();
     for (const { index } of all) await index.close();
   }
 

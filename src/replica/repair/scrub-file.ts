@@ -1,5 +1,5 @@
 /**
- * The file in which the scrub notes how far it has come, so that a pass resumes after a restart.
+ * The file in which the scrub records its progress, so that a pass resumes after a restart.
  *
  * Losing it only starts the pass again. So it's overwritten in place, which works on a full disk
  * too, and never synced.

@@ -189,7 +189,7 @@ export class SnapshotReceiver implements SnapshotPort {
     const lacking = allSegments(checkpoint).filter(
       (ref) => isLocal(ref) && (incoming.has(ref) || !isSame(ref, this.#ownOf(ref))),
     );
-    this.#checkpointBytes = await this.#roomFor(checkpoint);
+    this.#checkpointBytes = await this.#spaceFor(checkpoint);
     // The install copies one tail at a time, so it needs extra space for that copy.
     const tailBytes = incoming
       .tails()
@@ -197,7 +197,7 @@ export class SnapshotReceiver implements SnapshotPort {
     return bytesIn(lacking) - bytesIn(incoming.held()) + tailBytes + this.#checkpointBytes;
   }
 
-  /** @throws Shortage whose figures count the received bytes as free, because they are deleted. */
+  /** @throws DiskSpaceError, which counts the received bytes as free because they are deleted. */
   async #checkSpace(snapshot: Record<"neededBytes" | "receivedBytes", number>): Promise<void> {
     const { disk, clock, reserveBytes } = this.#parts;
     const neededBytes = snapshot.neededBytes + (reserveBytes?.() ?? 0);
@@ -212,7 +212,7 @@ export class SnapshotReceiver implements SnapshotPort {
    * Estimates the disk space for a checkpoint as twice its serialized size, because the checkpoint
    * store writes each row both to its log and to a table.
    */
-  async #roomFor(checkpoint: Checkpoint): Promise<number> {
+  async #spaceFor(checkpoint: Checkpoint): Promise<number> {
     let [bytes, pausedBytes] = [0, 0];
     for (const text of checkpointTexts(checkpoint)) {
       bytes += Buffer.byteLength(text);

@@ -42,7 +42,7 @@ export interface LeaderHealthParts {
 
 export class LeaderHealth {
   readonly #parts: LeaderHealthParts;
-  readonly #noted = new Map<NodeId, RecordedFailure>();
+  readonly #failures = new Map<NodeId, RecordedFailure>();
   /** The last known leader, until its failure is noted. */
   #last: { readonly id: NodeId; readonly term: number } | undefined;
 
@@ -58,9 +58,9 @@ export class LeaderHealth {
 
   /** Returns the member's failure as leader, or undefined if it isn't being avoided now. */
   failureOf(id: NodeId): LeaderFailure | undefined {
-    const noted = this.#noted.get(id);
-    const leftMs = (noted?.untilMs ?? -Infinity) - this.#parts.clock.now();
-    return noted !== undefined && leftMs > 0 ? { cause: noted.cause, leftMs } : undefined;
+    const recorded = this.#failures.get(id);
+    const leftMs = (recorded?.untilMs ?? -Infinity) - this.#parts.clock.now();
+    return recorded !== undefined && leftMs > 0 ? { cause: recorded.cause, leftMs } : undefined;
   }
 
   /** Call this when the role, the term or the leader has changed. */
@@ -79,11 +79,11 @@ export class LeaderHealth {
   #note(cause: RoleCause): void {
     if (this.#last === undefined) return;
     const nowMs = this.#parts.clock.now();
-    for (const [id, { untilMs }] of this.#noted)
-      if (nowMs > untilMs + avoidance.maxMs) this.#noted.delete(id);
-    const before = this.#noted.get(this.#last.id);
+    for (const [id, { untilMs }] of this.#failures)
+      if (nowMs > untilMs + avoidance.maxMs) this.#failures.delete(id);
+    const before = this.#failures.get(this.#last.id);
     const waitMs = before ? Math.min(avoidance.maxMs, 2 * before.waitMs) : avoidance.firstMs;
-    this.#noted.set(this.#last.id, { cause, waitMs, untilMs: nowMs + waitMs });
+    this.#failures.set(this.#last.id, { cause, waitMs, untilMs: nowMs + waitMs });
     this.#last = undefined;
   }
 }

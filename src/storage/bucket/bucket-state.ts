@@ -1,6 +1,6 @@
 /**
- * What a state says about its bucket, and what becomes of its objects when another cluster goes on
- * from it. That cluster has a new id, and owns only the objects below that id.
+ * Reads a checkpoint's bucket state, and rewrites its object references for a restored or recovered
+ * cluster. That cluster has a new id, and owns only the objects with that id as their prefix.
  */
 import { allSegments, isLocal } from "../checkpoint/checkpoint.js";
 import type { BucketState, Checkpoint } from "../checkpoint/checkpoint.js";
@@ -11,8 +11,8 @@ import type { SegmentRef } from "../commit-log/segment.js";
  * it counts only until a leader notes what it has found (ADR-0076).
  */
 export function isForked(state: BucketState | undefined): boolean {
-  const strangers = state?.notes?.strangers;
-  return strangers === undefined ? state?.isForked === true : strangers?.isAhead === true;
+  const foreign = state?.notes?.strangers;
+  return foreign === undefined ? state?.isForked === true : foreign?.isAhead === true;
 }
 
 /** The state without any object. All its segments need their files. */

@@ -11,7 +11,7 @@
  *
  * - `not-found`: the bucket has no such object, or the object ends before the range starts.
  * - `refused`: a wrong address, wrong credentials, a missing right or a wrong clock.
- * - `full`: the store has no room, or a quota is used up.
+ * - `full`: the store has no free space, or a quota is used up.
  * - `unavailable`: anything that may pass by itself, such as a timeout or throttling.
  */
 export type BucketFault = "not-found" | "refused" | "full" | "unavailable";

@@ -1,9 +1,9 @@
 /**
  * Reads evicted segments from their objects, through a cache of ranges in memory.
  *
- * A single read gets the pages that it touches. A reader that goes on in order
- * (sequential-reads.ts) gets the next ranges ahead of time, but only into room that no other such
- * reader needs. So with many readers, each reads more slowly, and nothing is downloaded twice.
+ * A single read gets the pages that it touches. A sequential reader (sequential-reads.ts)
+ * prefetches the next ranges, but only into cache space that no other such reader needs. So with
+ * many readers, each reads more slowly, and nothing is downloaded twice.
  *
  * Invariants: every read ends within `readTimeoutMs`. A result is a copy, so it keeps no range in
  * memory.
@@ -212,7 +212,7 @@ export class ObjectReads implements RemoteSegments {
     const isThere = (): boolean => ranges.every(({ bytes }) => bytes !== undefined);
     for (const range of ranges) this.#cache.use(range);
     if (isThere()) {
-      // The read may have left a range behind that another one needs the room of.
+      // The read may have left a range behind whose space another read needs.
       this.#requests.advance();
       return;
     }

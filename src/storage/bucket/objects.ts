@@ -10,7 +10,7 @@
  *                                                bytes of the segments that have an object
  *     bases/INDEX-TERM/end                       JSON: `BaseEnd`. It's written after the parts
  *     markers/INDEX-TERM                         JSON: `Marker`. A leader has applied that entry
- *     probes/RANDOM                              shows a starting node that it has all rights
+ *     probes/RANDOM                              shows a starting node that it has all permissions
  *
  * Each object ends with a u32, big-endian: the CRC-32 of its name and of all bytes before it.
  */

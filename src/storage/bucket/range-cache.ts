@@ -1,8 +1,8 @@
 /**
- * The ranges of objects that a node has in memory or is waiting for, and the room that they take.
+ * A node's in-memory cache of byte ranges of objects, including those that it's still waiting for.
  *
- * Invariant: ranges of an object don't overlap. The room in use exceeds the limit only for a single
- * read that is larger than the cache, or that would otherwise never get room.
+ * Invariant: ranges of an object don't overlap. The space in use exceeds the limit only for a
+ * single read that is larger than the cache, or that would otherwise never get space.
  */
 import type { RemoteIndex } from "../commit-log/eviction/remote-segments.js";
 import type { SequentialRead, Span } from "./sequential-reads.js";
@@ -10,7 +10,7 @@ import type { SequentialRead, Span } from "./sequential-reads.js";
 export interface CachedRange extends Span {
   /** Of its object. */
   readonly name: string;
-  /** The room that it takes, and that each request for it takes. */
+  /** The cache space that it takes, and that each request for it takes. */
   readonly cost: number;
   /** Undefined until it has arrived. */
   bytes: Buffer | undefined;
@@ -22,7 +22,7 @@ export interface CachedRange extends Span {
 
 export class RangeCache {
   readonly bytesMax: number;
-  /** Taken by ranges that have arrived, and by requests under way. */
+  /** Taken by ranges that have arrived, and by requests in flight. */
   usedBytes = 0;
   /** How far a long run's ranges count as its own. */
   readonly #aheadBytes: number;
@@ -88,7 +88,10 @@ export class RangeCache {
     return this.usedBytes + cost <= this.bytesMax;
   }
 
-  /** Evicts the least recently used ranges, if that makes enough room. @returns True if it does. */
+  /**
+   * Evicts the least recently used ranges, if that frees enough space.
+   * @returns True if it does.
+   */
   makeRoom(cost: number, kept: ReadonlySet<CachedRange>): boolean {
     const leaving: CachedRange[] = [];
     let lackingBytes = this.usedBytes + cost - this.bytesMax;

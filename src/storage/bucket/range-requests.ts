@@ -1,10 +1,11 @@
 /**
- * Gets ranges of objects into the cache: a limited number at once, in the order in which they were
- * asked for, and each as often as it takes.
+ * Downloads byte ranges of objects into the cache, in FIFO order, with limited concurrency and with
+ * retries.
  *
- * A slow request goes on beside its repeat, because a slow network would otherwise finish neither.
+ * A slow request is hedged: it keeps running beside its retry, because a slow network would
+ * otherwise finish neither.
  *
- * Invariant: a request has its room in the cache before it starts.
+ * Invariant: a request reserves its space in the cache before it starts.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -35,7 +36,7 @@ interface Pending {
 export const readTimeoutMs = 5000;
 export const repeatMs = 1000;
 const requestsMax = 32;
-/** Reading ahead leaves the other places to reads that wait. */
+/** Reading ahead leaves the rest of `requestsMax` to reads that wait. */
 const aheadRequestsMax = 24;
 /** The pause after the first failure. It doubles up to `repeatMs`. */
 const pauseMs = 100;
@@ -69,7 +70,7 @@ export class RangeRequests {
     this.#lookAfter(pending, repeatMs);
   }
 
-  /** Starts the requests that have a place and room. */
+  /** Starts the requests that fit within the concurrency limit and the cache. */
   advance(): void {
     const { clock, makeRoom } = this.#parts;
     for (const pending of this.#line) {

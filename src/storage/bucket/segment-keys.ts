@@ -115,12 +115,12 @@ export interface SegmentKeys {
   readonly holes: readonly number[];
 }
 
-/** Reads a range of a segment's notes. @returns undefined if they aren't to be used. */
+/** Reads a range of a segment's stored keys. @returns undefined if they aren't to be used. */
 export type ReadKeyBytes = (ref: StoredRef, range: ByteRange) => Promise<Buffer | undefined>;
 
 /**
- * Reads what the notes say from an offset on, a block at a time. It ends before the end of the
- * segment if there are no notes.
+ * Reads the stored keys from an offset on, a block at a time. It ends before the end of the
+ * segment if there are no stored keys.
  *
  * @throws DamageError; what `read` throws.
  */

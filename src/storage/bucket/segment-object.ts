@@ -56,10 +56,10 @@ export function objectBytesOf({ storeBytes, indexBytes, keysBytes }: StoredSegme
 /** Makes the object of a segment, in memory. */
 export async function buildSegmentObject(source: SegmentSource): Promise<SegmentObject> {
   const { name, plain, compress, pause } = source;
-  const notes = source.keyWidth && new SegmentKeysBuilder(source.keyWidth);
-  const { index, times } = await describe(source, notes);
+  const keysBuilder = source.keyWidth && new SegmentKeysBuilder(source.keyWidth);
+  const { index, times } = await describe(source, keysBuilder);
   const store = compress === undefined ? [plain] : await compressed(plain, compress);
-  const keys = notes?.finish() ?? [];
+  const keys = keysBuilder?.finish() ?? [];
   const steps = withChecksumInSteps(name, [...store, index, ...keys]);
   let step = steps.next();
   for (; step.done !== true; step = steps.next()) await pause(step.value);
@@ -74,7 +74,7 @@ function sizeOf(buffers: readonly Buffer[]): number {
 
 async function describe(
   { ref, plain, pause }: SegmentSource,
-  notes: SegmentKeysBuilder | undefined,
+  keysBuilder: SegmentKeysBuilder | undefined,
 ): Promise<{ index: Buffer; times: Pick<StoredSegment, "firstMs" | "lastMs" | "latestMs"> }> {
   const index = new SparseIndex();
   const marks: { -readonly [Field in keyof TimeMark]: number }[] = [];
@@ -92,10 +92,10 @@ async function describe(
       lastMs = batch.timestampMs;
       mark.latestMs = Math.max(mark.latestMs, latestTimeOf(batch));
       latestMs = Math.max(latestMs, mark.latestMs);
-      notes?.add(batch);
+      keysBuilder?.add(batch);
     }
     position += bytes.length;
-    work += 0.25 + Math.min(header.count, bytes.length / 8) / (notes ? 32 : 200);
+    work += 0.25 + Math.min(header.count, bytes.length / 8) / (keysBuilder ? 32 : 200);
     if (work < 100) continue;
     await pause(work);
     work = 0;

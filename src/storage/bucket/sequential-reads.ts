@@ -1,5 +1,5 @@
 /**
- * Recognizes readers that go through an object in order, from their reads alone. Many readers share
+ * Detects sequential readers of an object from the pattern of their reads. Many readers share
  * one file, so a read doesn't say who makes it.
  */
 import type { Clock } from "../../common/clock.js";

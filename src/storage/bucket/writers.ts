@@ -1,7 +1,8 @@
 /**
- * Tells which history wrote an object (ADR-0060). A copy of a data directory has the cluster's id,
- * and goes through the same terms and indexes as its original. So each leader draws an id for its
- * term, commits it, and ends the names of its segments, journal and markers with a mark:
+ * Identifies which fork of a cluster's history wrote an object (ADR-0060). A copy of a data
+ * directory has the cluster's id, and goes through the same terms and indexes as its original. So
+ * each leader draws an id for its term, commits it, and ends the names of its segments, journal and
+ * markers with a writer mark:
  *
  *     _WRITER_INDEX   WRITER is 6 hex digits that depend on the cluster's id, and 10 random ones
  *                     INDEX is an entry that the leader had applied

@@ -42,9 +42,9 @@ export function checkCovered(coveredIndex: number, { appliedIndex }: Applied): v
 }
 
 /** Checks that no entry is missing between the checkpoint and the log. @throws DamageError */
-export function checkFollows(places: EntryLocations, { appliedIndex }: Applied): void {
-  if (places.isEmpty || places.firstIndex <= appliedIndex + 1) return;
-  const missing = `entries ${String(appliedIndex + 1)} to ${String(places.firstIndex - 1)}`;
+export function checkFollows(locations: EntryLocations, { appliedIndex }: Applied): void {
+  if (locations.isEmpty || locations.firstIndex <= appliedIndex + 1) return;
+  const missing = `entries ${String(appliedIndex + 1)} to ${String(locations.firstIndex - 1)}`;
   throw new DamageError("raft", 0, `${missing} are neither in the log nor in the checkpoint`);
 }
 
@@ -53,9 +53,9 @@ export function checkFollows(places: EntryLocations, { appliedIndex }: Applied):
  * checkpoint, or has a different entry at the checkpoint's index, and its entries are void.
  */
 export function isReplacedBySnapshot(
-  places: EntryLocations,
+  locations: EntryLocations,
   { appliedIndex, appliedTerm }: Applied,
 ): boolean {
-  if (places.isEmpty || places.firstIndex > appliedIndex) return false;
-  return places.at(appliedIndex)?.term !== appliedTerm;
+  if (locations.isEmpty || locations.firstIndex > appliedIndex) return false;
+  return locations.at(appliedIndex)?.term !== appliedTerm;
 }

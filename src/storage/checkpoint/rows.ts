@@ -197,7 +197,7 @@ export interface GroupRow {
   readonly memberIds: readonly string[];
 }
 
-/** A member of a consumer group, with the fields of its profile (kafka/groups/member.ts). */
+/** A member of a consumer group, with the fields of its metadata (kafka/groups/member.ts). */
 export interface GroupMemberRow {
   readonly group: string;
   readonly id: string;

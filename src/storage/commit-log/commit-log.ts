@@ -158,8 +158,8 @@ export class CommitLog {
   readonly evicted: EvictedSegments;
   readonly #disk: Disk;
   readonly #options: CommitLogOptions;
-  readonly #place: SegmentLocation;
-  readonly #shares: SharedResources;
+  readonly #location: SegmentLocation;
+  readonly #shared: SharedResources;
   readonly #load: WriteLoad;
   readonly #open: OpenSegments;
   readonly #tail: TailCache;
@@ -231,8 +231,8 @@ export class CommitLog {
   private constructor({ disk, clock, options, shares, onFailed }: CommitLogParts) {
     this.#disk = disk;
     this.#options = options;
-    this.#place = { ...options, pages: shares.pages };
-    this.#shares = shares;
+    this.#location = { ...options, pages: shares.pages };
+    this.#shared = shares;
     this.#load = shares.load;
     this.#open = shares.open;
     this.#tail = new TailCache(shares.tail);
@@ -274,9 +274,9 @@ export class CommitLog {
 
   /** A segment as `ref` describes it. Its file hasn't been opened yet. */
   #unread(ref: SegmentRef, isActive: boolean): Segment {
-    const index = this.#shares.indexes.get(ref);
-    this.#shares.indexes.delete(ref);
-    const segment = new Segment(this.#disk, this.#place, ref.baseOffset, index);
+    const index = this.#shared.indexes.get(ref);
+    this.#shared.indexes.delete(ref);
+    const segment = new Segment(this.#disk, this.#location, ref.baseOffset, index);
     return isActive ? segment.resumeAsActive(ref) : segment.sealAs(ref);
   }
 
@@ -341,7 +341,7 @@ export class CommitLog {
     if (isBusy || isInUse || this.#buildCount > 0 || !this.#writes.isAtRest) return undefined;
     const state = this.state();
     const [ref, index] = [state.segments.at(-1), this.#segments.at(-1)?.index];
-    if (ref !== undefined && index !== undefined) this.#shares.indexes.set(ref, index);
+    if (ref !== undefined && index !== undefined) this.#shared.indexes.set(ref, index);
     for (const segment of this.#segments) {
       this.#open.forget(segment);
       segment.release();
@@ -361,7 +361,7 @@ export class CommitLog {
       if (!this.#options.isRepairable || !isRepairable(error)) throw error;
       if (!this.#damaged.has(baseOffset)) this.#damaged.set(baseOffset, error);
     };
-    const parts = { disk: this.#disk, place: this.#place, accept };
+    const parts = { disk: this.#disk, place: this.#location, accept };
     this.#segments = await restoreSegments(parts, state.segments, kept);
     this.#sealedBytes = undefined;
     this.#startOffset = state.startOffset;
@@ -433,7 +433,7 @@ export class CommitLog {
     this.#segments.at(-1)?.seal();
     const segment = new Segment(
       this.#disk,
-      this.#place,
+      this.#location,
       this.#endOffset,
       new SparseIndex(this.#options.pieceBytes),
     );
@@ -472,7 +472,7 @@ export class CommitLog {
     const id = segmentId(this.#options.log, baseOffset, result.generation);
     const evicted = stored && ({ stored, isEvicted: true } as const);
     const ref = { ...id, endOffset, bytes: result.bytes, checksum: result.checksum, ...evicted };
-    const output = new Segment(this.#disk, this.#place, baseOffset);
+    const output = new Segment(this.#disk, this.#location, baseOffset);
     if (stored === undefined) this.#rewrites.add({ inputs, output, runs, index, lost }, ref);
     else output.sealAs(ref);
     const first = ordinalFrom(this.#segments, baseOffset);
@@ -494,7 +494,7 @@ export class CommitLog {
   store(id: SegmentId, name: string | undefined, stored: StoredSegment | undefined): boolean {
     const [segment] = this.holds(id) ? sealedFrom(this.#segments, id.baseOffset, 1) : [];
     if (segment === undefined || segment.isEvicted || segment.stored?.name !== name) return false;
-    if (name !== undefined) this.#shares.retired.push(name);
+    if (name !== undefined) this.#shared.retired.push(name);
     segment.storeAs({ stored });
     this.#state = undefined;
     return true;
@@ -521,7 +521,7 @@ export class CommitLog {
   /** Notes that segments have left the log. Their files stay until `removeTrimmed`. */
   #leave(segments: readonly Segment[]): void {
     this.#trimmed = [...this.#trimmed, ...segments];
-    for (const { stored } of segments) if (stored) this.#shares.retired.push(stored.name);
+    for (const { stored } of segments) if (stored) this.#shared.retired.push(stored.name);
     this.#state = undefined;
     this.#sealedBytes = undefined;
     if (this.#replacesTrimmed) this.#replacer.stop(segmentTrimmed());
@@ -540,7 +540,7 @@ export class CommitLog {
     const { directory, log } = this.#options;
     if (log !== 0 && !this.#hasDirectory) {
       await this.#disk.makeDirectory(directory);
-      this.#shares.hasNewDirectories = true;
+      this.#shared.hasNewDirectories = true;
       this.#hasDirectory = true;
     }
     await segment.create();
@@ -558,8 +558,9 @@ export class CommitLog {
       const known = new Set([...this.#trimmed, ...this.#segments].flatMap(filesOf));
       for (const name of names) {
         const isBusy = this.#replacer.segment !== undefined || this.#rewrites.isBusy;
-        const isDraft = isBusy && /\.(?:repair|tmp)$/.test(name);
-        if (!known.has(name) && !isDraft) await removeIfThere(this.#disk, `${directory}/${name}`);
+        const isTempFile = isBusy && /\.(?:repair|tmp)$/.test(name);
+        if (!known.has(name) && !isTempFile)
+          await removeIfThere(this.#disk, `${directory}/${name}`);
       }
       if (!names.includes(storeName(segment.baseOffset))) {
         this.#report(segment, new DamageError(segment.path, 0, "the file is missing"));
@@ -576,7 +577,7 @@ export class CommitLog {
       const what = "the file is shorter than its checkpoint says";
       this.#report(segment, new DamageError(segment.path, bytes, what));
     }
-    if (!this.#shares.hasTails) await segment.cutBack();
+    if (!this.#shared.hasTails) await segment.cutBack();
   }
 
   /** Recreates a named log's directory, durably, if it has been lost. */
@@ -749,7 +750,7 @@ export class CommitLog {
       await this.#reader.watched(segment, async () => segment.buildPieces());
     };
     this.#buildCount += 1;
-    await this.#shares.builds.run(build).catch((bug: unknown) => this.#writes.fail(bug as Error));
+    await this.#shared.builds.run(build).catch((bug: unknown) => this.#writes.fail(bug as Error));
     this.#buildCount -= 1;
   }
 
@@ -913,7 +914,7 @@ export class CommitLog {
    */
   async rewriteActive(
     baseOffset: number,
-    write: (ref: SegmentRef, draft: Pick<DiskFile, "write">) => Promise<void>,
+    write: (ref: SegmentRef, tempFile: Pick<DiskFile, "write">) => Promise<void>,
   ): Promise<boolean> {
     const segment = this.#segments.at(-1);
     if (segment?.baseOffset !== baseOffset) return false;
@@ -964,10 +965,10 @@ export class CommitLog {
       // If the segment was trimmed in the meantime, `removeTrimmed` deletes the file by its name.
       const ordinal = this.#segments.indexOf(segment);
       if (ordinal < 0) return undefined;
-      const fresh = new Segment(this.#disk, this.#place, ref.baseOffset).sealAs(ref);
+      const fresh = new Segment(this.#disk, this.#location, ref.baseOffset).sealAs(ref);
       this.#segments[ordinal] = fresh.storeAs(segment);
       this.#state = undefined;
-      if (isChanged) this.#shares.replacedCount += 1;
+      if (isChanged) this.#shared.replacedCount += 1;
       this.#open.forget(segment);
       segment.retire();
       return fresh;

@@ -72,7 +72,7 @@ export class CommitLogs {
   /** Rises when a segment is evicted. */
   evictedCount = 0;
   readonly #ports: Ports;
-  readonly #shares: SharedResources;
+  readonly #shared: SharedResources;
   /** The states of the named logs that are resting. */
   readonly #resting = new Map<number, LogState>();
   readonly #restingBytes = new WeakMap<LogState, number>();
@@ -111,7 +111,7 @@ export class CommitLogs {
     options: CommitLogsOptions,
     onFailed: (error: Error) => void,
   ): Promise<CommitLogs> {
-    const shares = new SharedResources(options);
+    const shared = new SharedResources(options);
     const { segments, startOffset, endOffset, named } = checkpoint;
     const state = { segments, startOffset, endOffset };
     const damaged: [SegmentId, DamageError][] = [];
@@ -121,18 +121,18 @@ export class CommitLogs {
       damaged.push([ref, error]);
     };
     const indexes = await checkAtStart(disk, refs, accept, options.pieceBytes);
-    for (const [ref, index] of indexes) shares.indexes.set(ref, index);
-    const first = await CommitLog.open(disk, clock, state, options, onFailed, shares);
-    const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shares, checkpoint);
+    for (const [ref, index] of indexes) shared.indexes.set(ref, index);
+    const first = await CommitLog.open(disk, clock, state, options, onFailed, shared);
+    const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shared, checkpoint);
     logs.#damaged = damaged;
     await logs.removal.removeUnknown();
     return logs;
   }
 
-  private constructor(ports: Ports, first: CommitLog, shares: SharedResources, saved: Checkpoint) {
+  private constructor(ports: Ports, first: CommitLog, shared: SharedResources, saved: Checkpoint) {
     this.#ports = ports;
     this.default = first;
-    this.#shares = shares;
+    this.#shared = shared;
     for (const { row, state } of saved.named?.logs ?? []) this.#resting.set(row.log, state);
     this.removal = new FileRemoval(
       {
@@ -199,7 +199,7 @@ export class CommitLogs {
 
   /** Rises when a repair or a snapshot has replaced files of segments. */
   get replacedCount(): number {
-    return this.#shares.replacedCount;
+    return this.#shared.replacedCount;
   }
 
   #ifAwake(log: number): CommitLog | undefined {
@@ -228,7 +228,7 @@ export class CommitLogs {
         return common.isRepairable;
       },
     };
-    const parts = { disk, clock, options, shares: this.#shares, onFailed };
+    const parts = { disk, clock, options, shares: this.#shared, onFailed };
     const resumed = CommitLog.resume(parts, state);
     resumed.onDamage((baseOffset, damage) => {
       this.#onDamage(resumed.idAt(baseOffset), damage);
@@ -280,7 +280,7 @@ export class CommitLogs {
   delete(log: number): void {
     assert(this.has(log), "the log exists");
     for (const { stored } of this.stateOf(log).segments) {
-      if (stored !== undefined) this.#shares.retired.push(stored.name);
+      if (stored !== undefined) this.#shared.retired.push(stored.name);
     }
     this.removal.noteDeleted(log, this.#awake.get(log) ?? this.#resume(log));
     this.#inUse.delete(log);
@@ -322,7 +322,7 @@ export class CommitLogs {
    * sync them, because syncing would take much longer than the appends do.
    */
   #writeLoad(): void {
-    const isLow = this.#shares.load.unwrittenBytes < this.#ports.options.unwrittenBytesMax / 2;
+    const isLow = this.#shared.load.unwrittenBytes < this.#ports.options.unwrittenBytesMax / 2;
     this.#hasMore = true;
     const isEnding = this.#isClosed || this.#isHurried;
     if (isLow || this.#isWriting || isEnding || this.#unsynced.size === 0) return;
@@ -421,7 +421,7 @@ export class CommitLogs {
    * Returns the names of the bucket objects that segments have stopped using since the last call.
    */
   takeRetired(): string[] {
-    return this.#shares.retired.splice(0);
+    return this.#shared.retired.splice(0);
   }
 
   /** The first offset of a log that every node has on its disk. Doesn't wake the log. */
@@ -475,12 +475,12 @@ export class CommitLogs {
 
   /** Bytes of applied records that are still only in memory. */
   get unwrittenBytes(): number {
-    return this.#shares.load.unwrittenBytes;
+    return this.#shared.load.unwrittenBytes;
   }
 
   /** True while the disk is full. */
   get isFull(): boolean {
-    return this.#shares.load.fullCount > 0;
+    return this.#shared.load.fullCount > 0;
   }
 
   /** Size of the local segments of all logs, including bytes that aren't written yet. */
@@ -501,7 +501,7 @@ export class CommitLogs {
   /** Makes everything that was appended so far durable. */
   async sync(): Promise<void> {
     await this.default.sync();
-    const isDurable = this.#unsynced.size === 0 && !this.#shares.hasNewDirectories;
+    const isDurable = this.#unsynced.size === 0 && !this.#shared.hasNewDirectories;
     if (this.#syncing === undefined && isDurable) return;
     const before = this.#syncing;
     const syncing = (before ?? Promise.resolve())
@@ -517,13 +517,13 @@ export class CommitLogs {
 
   async #syncNamed(): Promise<void> {
     await this.#syncFiles();
-    if (!this.#shares.hasNewDirectories) return;
-    this.#shares.hasNewDirectories = false;
+    if (!this.#shared.hasNewDirectories) return;
+    this.#shared.hasNewDirectories = false;
     try {
       await this.#ports.disk.syncDirectory(namedDirectory);
       await this.#ports.disk.syncDirectory("");
     } catch (error) {
-      this.#shares.hasNewDirectories = true;
+      this.#shared.hasNewDirectories = true;
       // A failed sync is fatal, because there is no way to tell which data was lost (ADR-0004).
       if (!(error instanceof DiskError) || error.fault !== "full")
         this.#ports.onFailed(error as Error);
@@ -623,7 +623,7 @@ export class CommitLogs {
     this.#endIfHurried();
     const { log, baseOffset } = tail.ref;
     const held = this.stateOf(log).segments.findLast((ref) => ref.baseOffset === baseOffset);
-    this.#shares.hasTails = true;
+    this.#shared.hasTails = true;
     await addTail(this.#ports.disk, tail, present(held, "a segment of a newer snapshot is kept"));
   }
 
@@ -644,7 +644,7 @@ export class CommitLogs {
     this.#awake.clear();
     this.#inUse.clear();
     this.#resting.clear();
-    this.#shares.hasTails = false;
+    this.#shared.hasTails = false;
     for (const { row, state } of named?.logs ?? []) {
       const directory = logDirectory(row.log);
       const arrived = state.segments.filter((ref) => fetched.has(incomingName(ref)));
@@ -664,7 +664,7 @@ export class CommitLogs {
       await disk.syncDirectory("");
     }
     this.removal.noteLeftovers();
-    this.#shares.replacedCount += 1;
+    this.#shared.replacedCount += 1;
     void this.#buildPieces(fetched);
   }
 

@@ -1,5 +1,6 @@
 /**
- * Frames of survivors: the records that remain when others are removed from a segment (ADR-0051).
+ * Compacted frames (of kind `survivors`) hold the records that remain when others are removed from
+ * a segment (ADR-0051).
  *
  * Such a frame covers `count` offsets from its `key` on, so frames still follow each other without
  * gaps. Its `term` is the segment's generation, and its timestamp is that of its first offset.

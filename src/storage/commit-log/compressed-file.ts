@@ -108,9 +108,12 @@ async function chooseBlocks(
     : { size: largeBlockBytes, blocks: [large] };
 }
 
-/** Writes a compressed file into an empty draft. The caller must sync it. @returns Its size. */
+/**
+ * Writes compressed data to an empty temporary file. The caller must sync it.
+ * @returns Its size.
+ */
 export async function writeCompressed(
-  draft: Pick<DiskFile, "write" | "sync">,
+  tempFile: Pick<DiskFile, "write" | "sync">,
   source: CompressedSource,
 ): Promise<number> {
   const { bytes, read, compress } = source;
@@ -122,13 +125,13 @@ export async function writeCompressed(
   for (let from = 0; from < bytes; from += largeBlockBytes) {
     const blocks =
       from === 0 ? first.blocks : await blocksOf(await readAt(from), first.size, compress);
-    await writeAll(draft, position, ...blocks);
+    await writeAll(tempFile, position, ...blocks);
     for (const stored of blocks) {
       position += stored.length;
       rowAt = head.writeUInt32BE(crc32(stored), head.writeUInt32BE(position, rowAt));
     }
     if (position - syncedTo < syncBytes) continue;
-    await syncFile(draft);
+    await syncFile(tempFile);
     syncedTo = position;
   }
   magic.copy(head);
@@ -137,7 +140,7 @@ export async function writeCompressed(
   head.writeUInt32BE(bytes, 16);
   head.writeUInt32BE(crc32(head.subarray(0, 20)), 20);
   head.writeUInt32BE(crc32(head.subarray(headerBytes, -4)), head.length - 4);
-  await writeAll(draft, 0, head);
+  await writeAll(tempFile, 0, head);
   return position;
 }
 
@@ -238,7 +241,7 @@ export class CompressedFile implements SegmentBytes {
     const table = await this.#file.read(headerBytes, tableBytes);
     if (table.length < tableBytes || !endsWithItsChecksum(table)) throw damaged(headerBytes);
     this.#head ??= { ...sizes, table };
-    // The cached blocks, and the reads under way, rely on the first head.
+    // The cached blocks, and the reads in flight, rely on the first head.
     if (isDeepStrictEqual(this.#head, { ...sizes, table })) return this.#head;
     throw new DamageError(path, 0, "the compressed file was overwritten while it was open");
   }

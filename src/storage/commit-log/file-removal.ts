@@ -143,12 +143,12 @@ export class FileRemoval {
    * Deletes the files that remain after a hold, an error or a crash. It doesn't need a new
    * checkpoint, which would take disk space.
    *
-   * @param needsRoom True to end all holds. Their transfers fail when they miss a file.
+   * @param needsSpace True to end all holds. Their transfers fail when they miss a file.
    * @throws DiskError
    */
-  async retry(needsRoom: boolean): Promise<void> {
+  async retry(needsSpace: boolean): Promise<void> {
     if (!this.#isOwed) return;
-    if (needsRoom && this.#holds.size > 0) {
+    if (needsSpace && this.#holds.size > 0) {
       this.#holds.clear();
       this.brokenCount += 1;
     }

@@ -26,7 +26,7 @@ export function isRewrittenIn(segments: readonly SegmentRef[], id: Named): boole
   return id.baseOffset < endOffset && generation > (id.generation ?? 0);
 }
 
-/** Deletes the obsolete files of a log, including drafts and what a crash has left. */
+/** Deletes the obsolete files of a log, including temporary files and what a crash has left. */
 export async function removeObsolete(disk: Disk, log: number, state: LogState): Promise<void> {
   const directory = logDirectory(log);
   const first = state.segments[0]?.baseOffset ?? state.endOffset;

@@ -41,11 +41,11 @@ export function unlessDamage(error: unknown): undefined {
   return undefined;
 }
 
-/** Copies the readable bytes of a stretch into `plain`, and leaves the others as they are. */
-export async function readInto(plain: Buffer, read: ReadCopy, stretch: FrameRange): Promise<void> {
-  for (let { position } = stretch; position < stretch.endPosition;) {
+/** Copies the readable bytes of a range into `plain`, and leaves the others as they are. */
+export async function readInto(plain: Buffer, read: ReadCopy, range: FrameRange): Promise<void> {
+  for (let { position } = range; position < range.endPosition;) {
     // A compressed file fails every read that touches a damaged block.
-    const bytes = Math.min(stretch.endPosition - position, blockBytes - (position % blockBytes));
+    const bytes = Math.min(range.endPosition - position, blockBytes - (position % blockBytes));
     const block = (await read(position, bytes)) ?? (await readStart(read, position, bytes));
     block?.copy(plain, position);
     position += bytes;
@@ -64,23 +64,23 @@ async function readStart(read: ReadCopy, position: number, tooMany: number): Ret
   return longest;
 }
 
-/** The intact frames in a stretch, in order. After a damaged header, it searches for the next. */
+/** The intact frames in a range, in order. After a damaged header, it searches for the next. */
 export function* intactFrames(
   ref: SegmentRef,
   plain: Buffer,
-  stretch = wholeOf(ref, plain.length),
+  range = wholeOf(ref, plain.length),
 ): Generator<LocatedFrame, void> {
-  let { from: offset, position } = stretch;
+  let { from: offset, position } = range;
   let latestMs = 0;
-  while (position < stretch.endPosition) {
+  while (position < range.endPosition) {
     const header = readHeader(plain, position);
     const isInPlace =
       header !== undefined &&
       isFrameOf(ref, header) &&
       header.key >= offset &&
-      header.key + header.count <= stretch.to &&
+      header.key + header.count <= range.to &&
       header.timestampMs >= latestMs &&
-      position + frameBytesOf(header) <= stretch.endPosition;
+      position + frameBytesOf(header) <= range.endPosition;
     if (!isInPlace) {
       position += frameAlignmentBytes;
       continue;

@@ -4,8 +4,7 @@
  * A sealed segment has the same bytes on every node. So a valid frame at the expected position and
  * offset is correct, whichever copy it comes from. Valid frames of the local copy are used first,
  * and only the rest comes from other nodes. The result is accepted only if it has the segment's
- * expected checksum. This module only writes to the draft, a temporary file that will replace the
- * segment.
+ * expected checksum. This module only writes to a temporary file that will replace the segment.
  */
 import { DamageError } from "../damage.js";
 import { writeAll } from "../disk/disk.js";
@@ -93,7 +92,7 @@ interface FoundFrame {
 }
 
 /**
- * Writes the segment into the draft. The caller must sync the draft.
+ * Writes the segment into the temporary file, which the caller must sync.
  *
  * @throws DamageError if no copy has a valid frame for some offset; SegmentDiffersError; DiskError.
  */
@@ -139,18 +138,18 @@ interface FramePosition {
 async function findFrame(
   windows: readonly Window[],
   ref: SegmentRef,
-  place: FramePosition,
+  framePosition: FramePosition,
 ): Promise<FoundFrame> {
   for (const window of windows) {
-    const frame = await window.frame(place);
+    const frame = await window.frame(framePosition);
     if (frame !== undefined) return frame;
   }
   const faults = windows.flatMap(({ name, fault }) =>
     fault === undefined ? [] : [`${name}: ${fault}`],
   );
   const why = faults.length === 0 ? "" : `; unreadable copies: ${faults.join(", ")}`;
-  const what = `no copy of offset ${String(place.offset)} is valid${why}`;
-  throw new DamageError(segmentPath(ref), place.position, what);
+  const what = `no copy of offset ${String(framePosition.offset)} is valid${why}`;
+  throw new DamageError(segmentPath(ref), framePosition.position, what);
 }
 
 /** A read buffer for one copy of the segment. Reading small frames one by one would be slow. */

@@ -1,6 +1,6 @@
 /**
  * Replaces the files of a log's sealed segments, one at a time, with copies that are written to a
- * draft first. A crash leaves either the old file or the new one.
+ * temporary file first. A crash leaves either the old file or the new one.
  */
 import { assert } from "../../common/assert.js";
 import { DiskError, removeIfThere, syncFile } from "../disk/disk.js";
@@ -10,12 +10,12 @@ import type { Segment } from "./segment.js";
 import type { SparseIndex } from "./sparse-index.js";
 
 /**
- * Writes a copy of a segment into an empty draft.
+ * Writes a copy of a segment into an empty temporary file.
  *
  * @returns The segment's index; undefined if the plain bytes are those that the file had before.
  */
 export type SegmentWriter = (
-  draft: DiskFile,
+  tempFile: DiskFile,
   signal: AbortSignal,
 ) => Promise<SparseIndex | undefined>;
 
@@ -23,7 +23,7 @@ export interface Replacement {
   readonly segment: Segment;
   readonly write: SegmentWriter;
   /**
-   * Called once the draft has been renamed. Puts the new segment into the log, and returns it.
+   * Called once the temporary file is renamed. Puts the new segment into the log, and returns it.
    * Returns undefined if the old segment has been trimmed.
    */
   readonly swap: (isChanged: boolean) => Segment | undefined;
@@ -79,9 +79,9 @@ export class SegmentReplacer {
   }
 
   async #replace({ segment, write, swap }: Replacement, signal: AbortSignal): Promise<void> {
-    const draft = tempNameOf(segment.path);
-    const index = await this.#writeDraft(draft, write, signal);
-    await this.#disk.rename(draft, segment.path);
+    const tempPath = tempNameOf(segment.path);
+    const index = await this.#writeTempFile(tempPath, write, signal);
+    await this.#disk.rename(tempPath, segment.path);
     const fresh = swap(index !== undefined);
     if (fresh === undefined) return;
     try {
@@ -96,13 +96,13 @@ export class SegmentReplacer {
     }
   }
 
-  async #writeDraft(
-    draft: string,
+  async #writeTempFile(
+    tempPath: string,
     write: SegmentWriter,
     signal: AbortSignal,
   ): Promise<SparseIndex | undefined> {
-    await removeIfThere(this.#disk, draft);
-    const file = await this.#disk.create(draft);
+    await removeIfThere(this.#disk, tempPath);
+    const file = await this.#disk.create(tempPath);
     try {
       const index = await write(file, signal);
       await syncFile(file);
@@ -111,7 +111,7 @@ export class SegmentReplacer {
       return index;
     } catch (error) {
       await file.close();
-      await this.#disk.remove(draft);
+      await this.#disk.remove(tempPath);
       throw error;
     }
   }

@@ -2,8 +2,8 @@
  * Writes the files of a log's rewritten segments in the background, one after the other.
  *
  * As with an append, the log already has the new segment. Reads of it and checkpoints wait for its
- * file. No checkpoint names the file before it's durable, so it needs no draft: after a crash, the
- * entry is applied again, and the old segments are still there.
+ * file. No checkpoint names the file before it's durable, so it needs no temporary name: after a
+ * crash, the entry is applied again, and the old segments are still there.
  *
  * If an old segment is damaged, the new one counts as damaged, and is fetched from other members. A
  * node without peers salvages the intact records instead. A full disk only causes a delay. Any
@@ -160,7 +160,7 @@ export class SegmentRewrites {
       if (this.#closing.signal.aborted && !(error instanceof DamageError)) throw error;
       if (!(error instanceof DamageError)) throw withEntry(job, error);
       damage = error;
-      if (options.keepsRemains?.() === true) await this.#writeRemains(job, damage);
+      if (options.keepsRemains?.() === true) await this.#writeSalvaged(job, damage);
     }
     output.settle();
     try {
@@ -170,12 +170,12 @@ export class SegmentRewrites {
     }
   }
 
-  async #writeRemains(job: Job, damage: DamageError): Promise<void> {
+  async #writeSalvaged(job: Job, damage: DamageError): Promise<void> {
     const { inputs, output, runs } = job;
-    const remains = await salvageRewrite(inputs, output.ref, runs);
+    const salvaged = await salvageRewrite(inputs, output.ref, runs);
     // The old segments are intact, so the node must stop before it deletes them.
-    if (remains === undefined) throw withEntry(job, damage);
-    await replaceFile(this.#parts.disk, output.path, remains);
+    if (salvaged === undefined) throw withEntry(job, damage);
+    await replaceFile(this.#parts.disk, output.path, salvaged);
   }
 
   async #writeFile(job: Job): Promise<SparseIndex> {

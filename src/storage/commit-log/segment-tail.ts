@@ -30,8 +30,8 @@ const copyBytes = 1024 * 1024;
 export async function addTail(disk: Disk, tail: SegmentTail, held: SegmentRef): Promise<void> {
   const { ref, own, path } = tail;
   if (held.bytes >= ref.bytes) return;
-  const place = { log: ref.log, directory: logDirectory(ref.log) };
-  const segment = new Segment(disk, place, ref.baseOffset).resumeAsActive(held);
+  const location = { log: ref.log, directory: logDirectory(ref.log) };
+  const segment = new Segment(disk, location, ref.baseOffset).resumeAsActive(held);
   const source = await disk.open(path);
   try {
     await segment.expand();

@@ -122,7 +122,7 @@ export function segmentOfFile(name: string, log = 0): SegmentId | undefined {
 }
 
 /**
- * The path of a "draft": a segment's new file while it's written, before it replaces the old one.
+ * The temporary path of a segment's new file while it's written, before it replaces the old one.
  */
 export function tempNameOf(path: string): string {
   return `${path}.repair`;
@@ -175,8 +175,8 @@ export interface SegmentLocation {
 }
 
 /** False if the segment is too small to benefit from a piece table. */
-export function needsPieces(bytes: number, place: Pick<SegmentLocation, "pieceBytes">): boolean {
-  return bytes > 3 * (place.pieceBytes ?? pieceBytes);
+export function needsPieces(bytes: number, location: Pick<SegmentLocation, "pieceBytes">): boolean {
+  return bytes > 3 * (location.pieceBytes ?? pieceBytes);
 }
 
 /** The parent directory of all named logs. */
@@ -241,7 +241,7 @@ export class Segment {
   #isRetired = false;
   #readerCount = 0;
   readonly #disk: Disk;
-  readonly #place: SegmentLocation;
+  readonly #location: SegmentLocation;
   #index: SparseIndex | undefined;
   #indexing: Promise<SparseIndex> | undefined;
   #pieceFile: PieceFile | undefined;
@@ -256,9 +256,9 @@ export class Segment {
   #plain: SegmentBytes | undefined;
   #ref: SegmentRef | undefined;
 
-  constructor(disk: Disk, place: SegmentLocation, baseOffset: number, index?: SparseIndex) {
+  constructor(disk: Disk, location: SegmentLocation, baseOffset: number, index?: SparseIndex) {
     this.#disk = disk;
-    this.#place = place;
+    this.#location = location;
     this.baseOffset = baseOffset;
     this.#endOffset = baseOffset;
     this.#index = index;
@@ -403,11 +403,11 @@ export class Segment {
   }
 
   get id(): SegmentId {
-    return segmentId(this.#place.log, this.baseOffset, this.#generation);
+    return segmentId(this.#location.log, this.baseOffset, this.#generation);
   }
 
   get #directory(): string {
-    return this.#place.directory;
+    return this.#location.directory;
   }
 
   /** Describes the segment for a checkpoint. Returns the same object until the segment changes. */
@@ -485,7 +485,7 @@ export class Segment {
   }
 
   #remote(): [RemoteSegments, StoredRef] {
-    const [{ remote }, { ref }] = [this.#place, this];
+    const [{ remote }, { ref }] = [this.#location, this];
     assert(isEvicted(ref), "only an evicted segment is read from its object");
     if (remote !== undefined) return [remote, ref];
     const detail = "These records are only in the bucket, and this node runs without --bucket.";
@@ -499,7 +499,7 @@ export class Segment {
 
   /** Returns a copy of an evicted segment that always reads from the bucket. */
   withoutFile(): Segment {
-    const segment = new Segment(this.#disk, this.#place, this.baseOffset).sealAs(this.ref);
+    const segment = new Segment(this.#disk, this.#location, this.baseOffset).sealAs(this.ref);
     segment.#mayHaveFile = false;
     return segment;
   }
@@ -564,9 +564,9 @@ export class Segment {
    */
   async expand(): Promise<void> {
     if (!(await this.isCompressed())) return;
-    const draft = tempNameOf(this.path);
-    await removeIfThere(this.#disk, draft);
-    const file = await this.#disk.create(draft);
+    const tempPath = tempNameOf(this.path);
+    await removeIfThere(this.#disk, tempPath);
+    const file = await this.#disk.create(tempPath);
     try {
       for (let position = 0; position < this.#writtenBytes; position += readBytes) {
         const bytes = Math.min(readBytes, this.#writtenBytes - position);
@@ -580,7 +580,7 @@ export class Segment {
     } finally {
       await file.close();
     }
-    await this.#disk.rename(draft, this.path);
+    await this.#disk.rename(tempPath, this.path);
     await this.#disk.syncDirectory(this.#directory);
     await this.close();
   }
@@ -686,14 +686,14 @@ export class Segment {
   }
 
   async #rebuildIndex(): Promise<SparseIndex> {
-    const index = new SparseIndex(this.#place.pieceBytes);
+    const index = new SparseIndex(this.#location.pieceBytes);
     for await (const { header, bytes } of this.frames(0)) index.addValid(header, bytes);
     return index;
   }
 
   /** True if small reads should use the piece table, once it has been built. */
   get usesPieces(): boolean {
-    return !this.isRemote && needsPieces(this.#bytes, this.#place);
+    return !this.isRemote && needsPieces(this.#bytes, this.#location);
   }
 
   /** How much `buildPieces` has to read. */
@@ -704,7 +704,7 @@ export class Segment {
   get #savedPieces(): PieceFile {
     if (this.#pieceFile !== undefined) return this.#pieceFile;
     const path = `${this.#directory}/${piecesName(this.baseOffset, this.#generation)}`;
-    return (this.#pieceFile = new PieceFile(this.#disk, path, this.ref, this.#place.pages));
+    return (this.#pieceFile = new PieceFile(this.#disk, path, this.ref, this.#location.pages));
   }
 
   /**
@@ -747,7 +747,7 @@ export class Segment {
   async #buildPieces(signal: AbortSignal): Promise<void> {
     const known = (this.isSettled ? this.#index : await this.#usableIndex())?.pieces;
     const isNew = known === undefined || (this.isSettled && known.bytes === 0);
-    const table = isNew ? new PieceTable(this.#place.pieceBytes) : known;
+    const table = isNew ? new PieceTable(this.#location.pieceBytes) : known;
     for await (const { header, position, bytes } of this.frames(table.bytes)) {
       // Stop if the table already has this frame. Once the table has reached the end of the
       // segment, `add` puts each new frame into it.
@@ -766,7 +766,7 @@ export class Segment {
 
   /** Drops the in-memory piece table. */
   forgetPieces(): void {
-    if (this.#index !== undefined) this.#index.pieces = new PieceTable(this.#place.pieceBytes);
+    if (this.#index !== undefined) this.#index.pieces = new PieceTable(this.#location.pieceBytes);
   }
 
   /** Resolves when `buildPieces` has stopped. */

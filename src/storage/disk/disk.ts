@@ -135,16 +135,16 @@ function settle(resolve: () => void, reject: (error: DiskError) => void): DiskCa
 export async function replaceFile(disk: Disk, path: string, bytes: Buffer): Promise<void> {
   const slash = path.lastIndexOf("/");
   const directory = slash < 0 ? "" : path.slice(0, slash);
-  const draft = `${path}.tmp`;
-  await removeIfThere(disk, draft);
-  const file = await disk.create(draft);
+  const tempPath = `${path}.tmp`;
+  await removeIfThere(disk, tempPath);
+  const file = await disk.create(tempPath);
   try {
     await writeAll(file, 0, bytes);
     await syncFile(file);
   } finally {
     await file.close();
   }
-  await disk.rename(draft, path);
+  await disk.rename(tempPath, path);
   await disk.syncDirectory(directory);
 }
 

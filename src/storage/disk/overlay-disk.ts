@@ -1,5 +1,5 @@
 /**
- * A view of a disk that keeps all changes in memory, to try something without doing it.
+ * A view of a disk that keeps all changes in memory, for dry runs.
  *
  * It never changes the disk beneath it. To limit its memory, it keeps only the first bytes that are
  * written. Later writes succeed too, but reading them fails.

@@ -7,7 +7,7 @@
 
 export class ReadLatency {
   #tick = 0;
-  /** The numbers of the reads under way, by the tick at which they started. Oldest first. */
+  /** The numbers of the reads in flight, by the tick at which they started. Oldest first. */
   readonly #counts = new Map<number, number>();
   /** How long the latest read took, unless the disk has been idle since. */
   #latestTicks = 0;

@@ -1,11 +1,11 @@
 /**
- * Makes many small reads in one trip to a thread (ADR-0098).
+ * Sends small reads to a worker thread in batches (ADR-0098).
  *
  * Waking a thread of libuv's pool costs several times as much as a read from the page cache. The
  * main thread could read even more cheaply, but a disk that hangs would then freeze the node.
  *
- * This thread reads one thing after the other, so it's only a cheaper way for what is quick. It
- * hands a read back for the pool if the disk is slow, or at any error.
+ * This thread does one read at a time, so it only suits fast reads. It hands a read back for the
+ * pool if the disk is slow, or at any error.
  *
  * Invariant: the shared memory belongs to the thread from a request until its answer. What it
  * reads after its time limit is never used, because a descriptor may mean another file by then.
@@ -25,7 +25,7 @@ interface SmallRead {
 /** For each read: its descriptor, its position, and its size. The answer says how many are made. */
 type ReadBatch = number[];
 
-const tripMax = { reads: 64, readBytes: 32 * 1024, ms: 100 };
+const batchMax = { reads: 64, readBytes: 32 * 1024, ms: 100 };
 /** The thread takes about 20 MB. So it starts only after this many reads have had to queue. */
 const demandMin = 1000;
 
@@ -73,7 +73,7 @@ export class ReadThread {
 
   /** @returns False if the pool must make the read. `done` isn't called then. */
   take(read: SmallRead, isPoolFull: boolean): boolean {
-    if (read.target.length > tripMax.readBytes) return false;
+    if (read.target.length > batchMax.readBytes) return false;
     const isQueued = isPoolFull || this.#state === "busy";
     this.#demand = Math.max(0, Math.min(2 * demandMin, this.#demand + (isQueued ? 1 : -1)));
     if (this.#demand < demandMin) return false;
@@ -87,7 +87,7 @@ export class ReadThread {
   #launch(): void {
     this.#state = "away";
     try {
-      const memory = new Uint8Array(new SharedArrayBuffer(tripMax.reads * tripMax.readBytes));
+      const memory = new Uint8Array(new SharedArrayBuffer(batchMax.reads * batchMax.readBytes));
       const thread = this.#start(memory);
       this.#running = { thread, memory };
       // A thread that has failed never answers, so it stays away.
@@ -103,20 +103,20 @@ export class ReadThread {
     }
   }
 
-  /** The reads of one turn of the event loop share a trip. */
+  /** The reads of one turn of the event loop share a batch. */
   #sendSoon(): void {
     this.#state = "busy";
     this.#clock.defer(() => this.#send());
   }
 
   #send(): void {
-    const reads = this.#waiting.splice(0, tripMax.reads);
+    const reads = this.#waiting.splice(0, batchMax.reads);
     if (reads.length === 0 || this.#running === undefined) {
       this.#state = "idle";
       return;
     }
     const { thread, memory } = this.#running;
-    const timer = this.#clock.setTimer(tripMax.ms, () =>
+    const timer = this.#clock.setTimer(batchMax.ms, () =>
       // After a long turn, the answer may be waiting already.
       this.#clock.defer(() => {
         if (this.#onAnswer !== end) return;
@@ -137,9 +137,9 @@ export class ReadThread {
       for (const { done } of [...reads.slice(count), ...this.#waiting.splice(0)]) done(false);
     };
     this.#onAnswer = end;
-    const trip: ReadBatch = [];
-    for (const one of reads) trip.push(one.descriptor, one.position, one.target.length);
+    const batch: ReadBatch = [];
+    for (const one of reads) batch.push(one.descriptor, one.position, one.target.length);
     thread.ref();
-    thread.postMessage(trip);
+    thread.postMessage(batch);
   }
 }

@@ -80,11 +80,11 @@ async function inspectLog(
     const id = segmentOfFile(name);
     if (id === undefined || !name.endsWith(".log") || named.has(name)) continue;
     const isRewritten = isRewrittenIn(segments, id);
-    const fate =
+    const status =
       isRewritten || id.baseOffset < startOffset
         ? `${isRewritten ? "rewritten" : "trimmed"}, and removed at the next start`
         : "not in the checkpoint, and written again from the Raft log";
-    report.say(`${directory}/${name}: ${fate}`);
+    report.say(`${directory}/${name}: ${status}`);
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * What an index by key learns about evicted segments from their notes (bucket/segment-keys.ts), so
- * that it needn't download their values.
+ * Reads the keys that are stored with evicted segments (bucket/segment-keys.ts), so that a key
+ * index doesn't have to download their values.
  */
 import { unlessAborted } from "../../common/abort.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -20,7 +20,7 @@ interface EvictedKeysParts {
 export class EvictedKeys {
   readonly #parts: EvictedKeysParts;
   readonly #signal: AbortSignal;
-  /** The objects whose notes are damaged, or have the other width. Each has cost a download. */
+  /** The objects whose keys are damaged, or have the other width. Each has cost a download. */
   readonly #unusable = new Set<string>();
 
   /** @param signal Ends the waits for the bucket. */
@@ -31,7 +31,7 @@ export class EvictedKeys {
 
   /**
    * The keys from an offset to the end of its segment. It yields fewer or none if the segment is
-   * local, or its notes are missing or unusable. The caller then reads the records.
+   * local, or its stored keys are missing or unusable. The caller then reads the records.
    *
    * @throws ProglogError; the signal's reason.
    */

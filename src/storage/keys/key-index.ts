@@ -109,7 +109,7 @@ export class KeyIndex {
   /** Callers of `reach`, with the offsets that they wait for. */
   readonly #reaching = new Map<() => void, number>();
   readonly #closing = new AbortController();
-  readonly #noted: EvictedKeys;
+  readonly #evictedKeys: EvictedKeys;
   /** The offset at which `follow` has last failed to read the log. */
   #stuckOffset: number | undefined;
 
@@ -128,7 +128,7 @@ export class KeyIndex {
   private constructor(parts: KeyIndexParts, runs: readonly KeyRun[]) {
     this.#parts = parts;
     this.width = parts.width;
-    this.#noted = new EvictedKeys(parts, this.#closing.signal);
+    this.#evictedKeys = new EvictedKeys(parts, this.#closing.signal);
     this.#runs = runs;
     this.#sequence = nextSequence(runs);
     this.#recent = new RecentKeys(runs.at(-1)?.to ?? parts.log.startOffset, this.width);
@@ -242,7 +242,7 @@ export class KeyIndex {
 
   async #addFromLog(): Promise<void> {
     try {
-      if (!(await this.#addNoted())) await this.#addNext();
+      if (!(await this.#addEvictedKeys())) await this.#addNext();
     } catch (error) {
       const isOfBucket =
         error instanceof ProglogError && this.#parts.log.evicted?.at(this.to) !== undefined;
@@ -251,12 +251,12 @@ export class KeyIndex {
     }
   }
 
-  /** Adds the rest of an evicted segment from its notes. @returns False if there are none. */
-  async #addNoted(): Promise<boolean> {
+  /** Adds the rest of an evicted segment from its stored keys. @returns False if it has none. */
+  async #addEvictedKeys(): Promise<boolean> {
     const { log, budget } = this.#parts;
     const [{ generation }, start] = [log, this.to];
     let from = start;
-    for await (const keys of this.#noted.keysFrom(start)) {
+    for await (const keys of this.#evictedKeys.keysFrom(start)) {
       await budget.lane("key-indexes").take((1 + keys.rows.length) * 2 * rowWork);
       this.#refuseClosed();
       if (this.#isFull) await this.write();
@@ -272,7 +272,7 @@ export class KeyIndex {
   async #addNext(): Promise<void> {
     const { log, budget } = this.#parts;
     const { generation } = log;
-    for (const batch of await this.#noted.read(this.to, readBytes)) {
+    for (const batch of await this.#evictedKeys.read(this.to, readBytes)) {
       for (const slice of slicesOf(batch, sliceCount)) {
         const turn = budget
           .lane("key-indexes")
@@ -421,7 +421,7 @@ export class KeyIndex {
   async #filter(run: KeyRun): Promise<void> {
     const { log, budget } = this.#parts;
     const lane = budget.lane("key-merges");
-    const { bounds, generation } = await holesIn(log, this.#noted, run, async (work) => {
+    const { bounds, generation } = await holesIn(log, this.#evictedKeys, run, async (work) => {
       await lane.take(work);
       this.#refuseClosed();
     });

@@ -35,7 +35,7 @@ const mergeCountMax = 64;
 const growthMin = 3;
 /** Smaller runs count as this large. */
 const runBytesMin = 16 * 1024;
-/** A merge needs room for a second copy, so it makes no run that is larger. */
+/** A merge needs disk space for a second copy, so it makes no run that is larger. */
 const runBytesMax = 1024 * 1024 * 1024;
 
 /**

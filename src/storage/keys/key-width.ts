@@ -2,8 +2,8 @@
  * The width of an index by key: how long a key may be until the index shortens it to its start and
  * a hash. Shortened keys can be looked up, but they don't sort like the keys of records.
  *
- * Invariant: all rows of an index have one width, or a look-up would miss some. Runs and key notes
- * say which width they have, and an index doesn't use those of the other (ADR-0117).
+ * Invariant: all rows of an index have one width, or a look-up would miss some. Runs and segment
+ * keys say which width they have, and an index doesn't use those of the other (ADR-0117).
  */
 import { createHash } from "node:crypto";
 

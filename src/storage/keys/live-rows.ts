@@ -51,7 +51,7 @@ export interface Holes {
 /** Reads the holes that a run may not know. @throws DamageError, DiskError, ProglogError */
 export async function holesIn(
   log: IndexedLog,
-  noted: EvictedKeys,
+  evictedKeys: EvictedKeys,
   run: Covered,
   pace: (work: number) => Promise<void>,
 ): Promise<Holes> {
@@ -65,14 +65,14 @@ export async function holesIn(
     const bounds: number[] = [];
     const to = Math.min(ref.endOffset, run.to);
     let offset = Math.max(ref.baseOffset, run.from);
-    for await (const keys of noted.keysFrom(offset)) {
+    for await (const keys of evictedKeys.keysFrom(offset)) {
       await pace(1 + (keys.rows.length + keys.holes.length) / 32);
       for (const bound of keys.holes) bounds.push(Math.min(to, bound));
       offset = keys.to;
       if (offset >= to) break;
     }
     while ((offset = Math.max(offset, log.startOffset)) < Math.min(to, log.endOffset)) {
-      const batches = await noted.read(offset, readBytes);
+      const batches = await evictedKeys.read(offset, readBytes);
       await pace(1 + batches.length / 32);
       for (const batch of batches) {
         offset = Math.min(to, batch.offset + batch.count);

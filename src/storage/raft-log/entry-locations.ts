@@ -1,11 +1,11 @@
 /**
  * Where each entry of the Raft log is stored: the file, the position and the size, by index.
  *
- * These "places" are rebuilt from the files at startup. With small appends, there can be a million
+ * These locations are rebuilt from the files at startup. With small appends, there can be a million
  * of them. So they are kept in typed arrays, outside the V8 heap, which may grow to four times the
  * size of its live data.
  *
- * Invariant: there is a place for every index from `firstIndex` to `lastIndex`.
+ * Invariant: there is a location for every index from `firstIndex` to `lastIndex`.
  */
 import { assert, present } from "../../common/assert.js";
 
@@ -17,14 +17,14 @@ export interface EntryLocation {
   readonly term: number;
 }
 
-const pagePlaces = 1024;
+const locationsPerPage = 1024;
 const fieldCount = 4;
 
-const pageOf = (index: number): number => Math.floor(index / pagePlaces);
-const startOf = (index: number): number => fieldCount * (index % pagePlaces);
+const pageOf = (index: number): number => Math.floor(index / locationsPerPage);
+const startOf = (index: number): number => fieldCount * (index % locationsPerPage);
 
 export class EntryLocations {
-  /** The pages of places, keyed by `pageOf(index)`. */
+  /** The pages of locations, keyed by `pageOf(index)`. */
   readonly #pages = new Map<number, Float64Array>();
   #firstIndex = 1;
   #lastIndex = 0;
@@ -55,18 +55,18 @@ export class EntryLocations {
   }
 
   /**
-   * Sets the place of an entry. Drops the earlier entry with this index, if there is one, and all
-   * entries after it.
+   * Sets the location of an entry. Drops the earlier entry with this index, if there is one, and
+   * all entries after it.
    */
-  set(index: number, place: EntryLocation): void {
+  set(index: number, location: EntryLocation): void {
     if (this.isEmpty) {
       this.#firstIndex = index;
       this.#lastIndex = index - 1;
     }
     assert(index >= this.#firstIndex && index <= this.lastIndex + 1, "entries follow each other");
     this.truncateSuffix(index);
-    const page = this.#pages.get(pageOf(index)) ?? new Float64Array(fieldCount * pagePlaces);
-    page.set([place.sequence, place.position, place.bytes, place.term], startOf(index));
+    const page = this.#pages.get(pageOf(index)) ?? new Float64Array(fieldCount * locationsPerPage);
+    page.set([location.sequence, location.position, location.bytes, location.term], startOf(index));
     this.#pages.set(pageOf(index), page);
     this.#lastIndex = index;
   }

@@ -2,9 +2,9 @@
  * Prepares files for the Raft log before they are needed. The next file is a recycled one or a new
  * one. All its blocks are written, and its header is durable.
  *
- * While a file is being prepared, it has a temporary name (the "draft"), so a crash never leaves a
- * half-prepared file in the log. A full disk delays the preparation: `isFull` is true, and the pool
- * tries again every `fullRetryMs`.
+ * While a file is being prepared, it has a temporary name, so a crash never leaves a half-prepared
+ * file in the log. A full disk delays the preparation: `isFull` is true, and the pool tries again
+ * every `fullRetryMs`.
  */
 import { assert } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
@@ -62,7 +62,7 @@ export class RaftFilePool {
     this.#giveUp();
   }
 
-  /** Removes a draft that a crash left behind. */
+  /** Removes a temporary file that a crash left behind. */
   async clean(): Promise<void> {
     const { directory } = this.#options;
     const names = await this.#disk.list(directory);
@@ -93,7 +93,7 @@ export class RaftFilePool {
       // Called again for each try, because a new checkpoint may have made a file available.
       if (covered === undefined && (covered = takeCovered()) !== undefined) {
         isReused = !isStale(covered);
-        await this.#draftCovered(covered);
+        await this.#recycleCovered(covered);
       }
       try {
         const bytes = covered?.bytes ?? Math.max(this.#options.fileBytes, bytesMin);
@@ -105,7 +105,7 @@ export class RaftFilePool {
         }
       } catch (error) {
         if (!(error instanceof DiskError) || error.fault !== "full") throw error;
-        // If this fails too, the next try writes over the draft.
+        // If this fails too, the next try overwrites the temporary file.
         if (covered === undefined) await this.#disk.remove(this.#draft).catch(() => undefined);
       }
       this.#isFull = true;
@@ -118,8 +118,8 @@ export class RaftFilePool {
     }
   }
 
-  /** Turns a file that isn't needed any more into the draft. */
-  async #draftCovered(covered: LogFile): Promise<void> {
+  /** Turns a file that isn't needed any more into the temporary file. */
+  async #recycleCovered(covered: LogFile): Promise<void> {
     await covered.file.close();
     await this.#disk.rename(covered.path, this.#draft);
     // The old name must be durably gone before the old header is overwritten.
@@ -130,7 +130,7 @@ export class RaftFilePool {
     const { directory } = this.#options;
     const path = `${directory}/${raftFileName(sequence)}`;
     const salt = 1 + randomInteger(this.#random, saltMax - 1);
-    const file = await this.#openDraft();
+    const file = await this.#openTempFile();
     try {
       // A recycled file of the wrong size is filled with zeros, like a new one.
       if (!isReused || (await file.size()) !== bytes) await zero(file, 0, bytes);
@@ -147,11 +147,11 @@ export class RaftFilePool {
     assert(size <= bytes, "a prepared file isn't longer than it was made");
     if (size === bytes) return made;
     // Something truncated the file while it was being prepared, so start again.
-    await this.#draftCovered(made);
+    await this.#recycleCovered(made);
     return this.#make(sequence, bytes, false);
   }
 
-  async #openDraft(): Promise<DiskFile> {
+  async #openTempFile(): Promise<DiskFile> {
     const names = await this.#disk.list(this.#options.directory);
     return names.includes(tempFileName)
       ? this.#disk.open(this.#draft)

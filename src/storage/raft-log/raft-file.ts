@@ -56,7 +56,7 @@ export function sequenceOf(name: string): number | undefined {
 }
 
 /**
- * The name of the "draft": the file that is being prepared. A leftover one is deleted at startup.
+ * The temporary name of the file that is being prepared. A leftover one is deleted at startup.
  */
 export const tempFileName = "next.tmp";
 

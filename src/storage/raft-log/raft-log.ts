@@ -119,7 +119,7 @@ export class RaftLogStore {
   readonly #onSynced: RaftLogPorts["onSynced"];
   readonly #pool: RaftFilePool;
   readonly #onFailed: (error: Error) => void;
-  readonly #places: EntryLocations;
+  readonly #locations: EntryLocations;
   readonly #files: LogFile[] = [];
   #next: LogFile | undefined;
   #preparing: Promise<void> | undefined;
@@ -186,7 +186,7 @@ export class RaftLogStore {
     this.#onSynced = onSynced;
     this.#pool = new RaftFilePool(disk, clock, random, options);
     this.#onFailed = onFailed;
-    this.#places = found.places;
+    this.#locations = found.places;
     this.#hardState = found.hardState;
     this.#position = found.files.at(-1)?.end ?? 0;
     this.#durablePosition = this.#position;
@@ -195,7 +195,7 @@ export class RaftLogStore {
 
   /** Where each entry is stored. */
   get places(): EntryLocations {
-    return this.#places;
+    return this.#locations;
   }
 
   /** Size of all files. */
@@ -330,11 +330,11 @@ export class RaftLogStore {
 
   #noteWritten(queued: QueuedFrame, active: LogFile, position: number): void {
     const { index, term, frame, truncateFrom, hardState } = queued;
-    if (truncateFrom !== undefined) this.#places.truncateSuffix(truncateFrom);
+    if (truncateFrom !== undefined) this.#locations.truncateSuffix(truncateFrom);
     if (hardState !== undefined) this.#hardState = hardState;
     if (index === 0) return;
     const { sequence } = active;
-    this.#places.set(index, { sequence, position, bytes: frame.length, term });
+    this.#locations.set(index, { sequence, position, bytes: frame.length, term });
   }
 
   /**
@@ -449,10 +449,10 @@ export class RaftLogStore {
   /** Forgets the locations of the entries in a file that is being recycled or removed. */
   #forgetFile(file: LogFile): void {
     let last = 0;
-    for (let index = this.#places.firstIndex; index <= file.lastIndex; index += 1) {
-      if (this.#places.at(index)?.sequence === file.sequence) last = index;
+    for (let index = this.#locations.firstIndex; index <= file.lastIndex; index += 1) {
+      if (this.#locations.at(index)?.sequence === file.sequence) last = index;
     }
-    this.#places.truncatePrefix(last);
+    this.#locations.truncatePrefix(last);
   }
 
   /** A checkpoint covers the entries up to this index, so their files can be recycled. */
@@ -564,7 +564,7 @@ export class RaftLogStore {
     const frames: Buffer[] = [];
     let bytes = 0;
     let index = from;
-    while (index <= this.#places.lastIndex) {
+    while (index <= this.#locations.lastIndex) {
       const run = this.#contiguous(index, bytesMax - bytes, frames.length === 0);
       if (run === undefined) break;
       const part = await this.#readRun(index, run);
@@ -586,7 +586,7 @@ export class RaftLogStore {
     bytesMax: number,
     isFirst: boolean,
   ): { readonly file: LogFile; readonly position: number; readonly bytes: number } | undefined {
-    const first = this.#places.at(index);
+    const first = this.#locations.at(index);
     if (first === undefined || (!isFirst && first.bytes > bytesMax)) return undefined;
     const file = this.#files.find((candidate) => candidate.sequence === first.sequence);
     if (file === undefined) return undefined;
@@ -594,12 +594,12 @@ export class RaftLogStore {
     if (first.position + first.bytes > end) return undefined;
     let { bytes } = first;
     for (let next = index + 1; ; next += 1) {
-      const place = this.#places.at(next);
+      const location = this.#locations.at(next);
       const follows =
-        place?.sequence === first.sequence && place.position === first.position + bytes;
-      if (!follows || bytes + place.bytes > bytesMax) break;
-      if (place.position + place.bytes > end) break;
-      bytes += place.bytes;
+        location?.sequence === first.sequence && location.position === first.position + bytes;
+      if (!follows || bytes + location.bytes > bytesMax) break;
+      if (location.position + location.bytes > end) break;
+      bytes += location.bytes;
     }
     return { file, position: first.position, bytes };
   }

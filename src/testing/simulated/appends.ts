@@ -87,14 +87,14 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
   #buffered = 0;
   #isOver = false;
 
-  constructor(parts: StreamParts, rpcAddr: string, terms: AppendStreamOptions) {
+  constructor(parts: StreamParts, rpcAddr: string, options: AppendStreamOptions) {
     super();
     this.#parts = parts;
     this.#stream = new SimulatedStream(parts, hostOf(rpcAddr));
-    this.#isForwarded = terms.isForwarded === true;
+    this.#isForwarded = options.isForwarded === true;
     void this.#follow(
       this.#stream.ask(async (core) =>
-        Promise.resolve(clusterRefusal(core, terms.clusterId ?? null)),
+        Promise.resolve(clusterRefusal(core, options.clusterId ?? null)),
       ),
       "metadata",
     );

@@ -80,9 +80,9 @@ export class SimulatedCalls implements PeerCalls {
     rpcAddr: string,
     name: N,
     request: In<N>,
-    terms: PeerRequestOptions = {},
+    options: PeerRequestOptions = {},
   ): Promise<Out<N>> {
-    const { signal = new AbortController().signal, isForwarded = false } = terms;
+    const { signal = new AbortController().signal, isForwarded = false } = options;
     const { kind } = operations[name];
     const mayCommit = kind === "write" || isForwarded;
     const timeoutMs = (mayCommit ? changeTimeoutMs : callTimeoutMs) + waitMsOf(name, request);

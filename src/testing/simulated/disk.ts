@@ -116,7 +116,7 @@ interface CallHost {
   later(run: () => void): void;
   start<T>(
     call: CallDescription,
-    perform: (trouble: InjectedFault) => Outcome<T>,
+    perform: (injected: InjectedFault) => Outcome<T>,
     finish: (outcome: Outcome<T>) => void,
   ): void;
   /**
@@ -148,7 +148,7 @@ class SimulatedFile implements DiskFile {
     const bytes = Buffer.concat(buffers);
     this.#host.start<undefined>(
       { operation: "write", path: this.path, position, bytes: bytes.length },
-      (trouble) => this.#performWrite(position, bytes, trouble),
+      (injected) => this.#performWrite(position, bytes, injected),
       ({ error }) => {
         assert(isConcatenation(bytes, buffers), "buffers do not change until the callback");
         this.#leave("write");
@@ -163,7 +163,7 @@ class SimulatedFile implements DiskFile {
     const sequence = this.#host.fileSystem.sequence;
     this.#host.start<undefined>(
       { operation: "sync", path: this.path },
-      (trouble) => this.#performSync(sequence, trouble),
+      (injected) => this.#performSync(sequence, injected),
       ({ error }) => {
         this.#syncError = error;
         this.#leave("sync");
@@ -214,12 +214,12 @@ class SimulatedFile implements DiskFile {
     });
   }
 
-  #performWrite(position: number, bytes: Buffer, trouble: InjectedFault): Outcome<undefined> {
-    if (trouble.isDropped === true) return { value: undefined };
-    const at = trouble.misdirectedTo ?? position;
+  #performWrite(position: number, bytes: Buffer, injected: InjectedFault): Outcome<undefined> {
+    if (injected.isDropped === true) return { value: undefined };
+    const at = injected.misdirectedTo ?? position;
     const growth = Math.max(0, at + bytes.length - this.#inode.current.size);
     const lack = growth === 0 ? 0 : Math.max(0, growth - this.#host.roomBytes());
-    const fault = trouble.fault ?? (lack > 0 ? "full" : undefined);
+    const fault = injected.fault ?? (lack > 0 ? "full" : undefined);
     let part = bytes;
     if (fault !== undefined) {
       // As on a real disk, a failed write may have written part of its data.
@@ -234,16 +234,16 @@ class SimulatedFile implements DiskFile {
     return { error: new DiskError(fault, "write", this.path) };
   }
 
-  #performSync(sequence: number, trouble: InjectedFault): Outcome<undefined> {
-    if (trouble.fault === undefined) {
+  #performSync(sequence: number, injected: InjectedFault): Outcome<undefined> {
+    if (injected.fault === undefined) {
       this.#inode.sync(sequence);
       return { value: undefined };
     }
     const chance = this.#host.random.next() < 0.5 ? "kept" : "lost";
-    this.#inode.failSync(sequence, trouble.unsynced ?? chance);
+    this.#inode.failSync(sequence, injected.unsynced ?? chance);
     // Report `io` even if the disk is full, as the real disk does: a failed sync must not be
     // retried.
-    const cause = new Error(`simulated fault: ${trouble.fault}`);
+    const cause = new Error(`simulated fault: ${injected.fault}`);
     return { error: new DiskError("io", "sync", this.path, cause) };
   }
 
@@ -518,21 +518,21 @@ export class SimulatedDisk implements Disk, CallHost {
    */
   start<T>(
     call: CallDescription,
-    perform: (trouble: InjectedFault) => Outcome<T>,
+    perform: (injected: InjectedFault) => Outcome<T>,
     finish: (outcome: Outcome<T>) => void,
   ): void {
     if (this.#isDead) return;
     const ordinal = this.#callCount;
     this.#callCount += 1;
     const verdict = this.onCall?.({ ...call, ordinal }) ?? "ok";
-    const trouble = typeof verdict === "string" ? troubleOf(verdict) : verdict;
-    const effect = (): Outcome<T> => perform(trouble);
+    const injected = typeof verdict === "string" ? troubleOf(verdict) : verdict;
+    const effect = (): Outcome<T> => perform(injected);
     this.#inFlight.add(effect);
     const isRead = call.operation === "read" || call.operation === "open";
     const started = isRead ? this.readAges.start() : undefined;
-    if (trouble.hangs === true) return;
+    if (injected.hangs === true) return;
     const latencyMs = this.random.next() * (this.#options.latencyMsMax ?? 0);
-    this.#schedule((trouble.delayMs ?? latencyMs) + (this.pausedMs?.() ?? 0), () => {
+    this.#schedule((injected.delayMs ?? latencyMs) + (this.pausedMs?.() ?? 0), () => {
       if (this.#isDead) return;
       this.#inFlight.delete(effect);
       if (started !== undefined) this.readAges.end(started);

@@ -179,8 +179,8 @@ export class SimulatedInode {
    * Readers either still see them (`kept`, as on ext4) or see the old bytes again (`lost`, as on
    * btrfs).
    */
-  failSync(sequence: number, aftermath: "kept" | "lost"): void {
-    if (aftermath === "kept") {
+  failSync(sequence: number, outcome: "kept" | "lost"): void {
+    if (outcome === "kept") {
       for (const item of this.pending) if (item.sequence <= sequence) item.stranded = true;
       return;
     }

@@ -87,7 +87,7 @@ export function pathsIn(directory: string, file: string): CertificatePaths {
 
 /** Makes the directory, unless it exists. @throws Error that names it and the remedy. */
 export function makeDirectory(directory: string, options?: MakeDirectoryOptions): void {
-  const [heir, created] = [intendedOwnerOf(directory), missingPaths(resolve(directory))];
+  const [intendedOwner, created] = [intendedOwnerOf(directory), missingPaths(resolve(directory))];
   try {
     mkdirSync(directory, options);
   } catch (error) {
@@ -95,7 +95,7 @@ export function makeDirectory(directory: string, options?: MakeDirectoryOptions)
     const isThere = options?.recursive !== true && isFault(error, "EEXIST");
     if (!isThere) throw unusable("make", directory, error);
   }
-  for (const path of created) transferOwnership(path, heir);
+  for (const path of created) transferOwnership(path, intendedOwner);
 }
 
 /**
@@ -105,11 +105,11 @@ export function makeDirectory(directory: string, options?: MakeDirectoryOptions)
  * @throws Error that names the file and the remedy.
  */
 export async function issue(
-  place: CertificateDirectory,
+  location: CertificateDirectory,
   request: CertificateRequest,
 ): Promise<Issued> {
-  const { authorityKey, newAuthority } = await openAuthority(place);
-  const paths = pathsIn(place.directory, request.file);
+  const { authorityKey, newAuthority } = await openAuthority(location);
+  const paths = pathsIn(location.directory, request.file);
   const former = readCertificate(paths.cert);
   if (former !== undefined && !isFormer(former, request)) {
     const remedy = "Choose another directory, or list another host first";
@@ -118,8 +118,14 @@ export async function issue(
   const found = readKey(paths.key);
   const publicKey = createPublicKey(found ?? writeKey(paths.key, intendedOwnerOf(paths.cert)));
   const names = [...new Set([...namesIn(former), ...request.names])];
-  const pem = await makeSigned({ ...request, names, authorityKey, publicKey, nowMs: place.nowMs });
-  const certificate = replaceCertificate(paths.cert, pem, place);
+  const pem = await makeSigned({
+    ...request,
+    names,
+    authorityKey,
+    publicKey,
+    nowMs: location.nowMs,
+  });
+  const certificate = replaceCertificate(paths.cert, pem, location);
   const signed = { ...paths, certificate, names, former, isKeyNew: found === undefined };
   return { signed, newAuthority };
 }
@@ -130,15 +136,15 @@ export async function issue(
  * @throws Error that names the file and the remedy.
  */
 export async function issueIfDue(
-  place: CertificateDirectory,
+  location: CertificateDirectory,
   request: CertificateRequest,
   leftMsMin: number,
 ): Promise<void> {
-  const { ca, cert, key } = pathsIn(place.directory, request.file);
+  const { ca, cert, key } = pathsIn(location.directory, request.file);
   const [authority, found] = [readCertificate(ca), readCertificate(cert)];
   const isSigned = authority !== undefined && found?.verify(authority.publicKey) === true;
-  const isLasting = Date.parse(found?.validTo ?? "") - place.nowMs >= leftMsMin;
-  if (!isSigned || !isLasting || !existsSync(key)) await issue(place, request);
+  const isLasting = Date.parse(found?.validTo ?? "") - location.nowMs >= leftMsMin;
+  if (!isSigned || !isLasting || !existsSync(key)) await issue(location, request);
 }
 
 /** True if the request asks for a new version of this certificate. */
@@ -158,27 +164,27 @@ function namesIn(certificate: X509Certificate | undefined): string[] {
  * missing or expires soon, makes a new certificate for that key.
  */
 async function openAuthority(
-  place: CertificateDirectory,
+  location: CertificateDirectory,
 ): Promise<{ readonly authorityKey: KeyObject; readonly newAuthority: Written | undefined }> {
-  const paths = pathsIn(place.directory, "ca");
+  const paths = pathsIn(location.directory, "ca");
   const former = readCertificate(paths.cert);
   const found = readKey(paths.key);
   if (former !== undefined && found === undefined) {
     const remedy = "Run the command where the CA was created, or choose another directory";
     throw new Error(`There is no ${paths.key}, which signs new certificates. ${remedy}.`);
   }
-  const heir = place.isSelfRenewing === true ? intendedOwnerOf(paths.cert) : undefined;
-  const authorityKey = found ?? writeKey(paths.key, heir);
+  const intendedOwner = location.isSelfRenewing === true ? intendedOwnerOf(paths.cert) : undefined;
+  const authorityKey = found ?? writeKey(paths.key, intendedOwner);
   const isOwn = former === undefined || former.subject === `CN=${authorityName(authorityKey)}`;
   if (!isOwn || !isAuthorityKey(authorityKey)) {
     const what = `${paths.key} doesn't belong to ${paths.cert}, or another program made them`;
     throw new Error(`${what}. Restore the right files, or choose another directory.`);
   }
-  if (former !== undefined && Date.parse(former.validTo) - place.nowMs >= authorityMsMin) {
+  if (former !== undefined && Date.parse(former.validTo) - location.nowMs >= authorityMsMin) {
     return { authorityKey, newAuthority: undefined };
   }
-  const pem = await makeAuthority(authorityKey, place.nowMs);
-  const certificate = replaceCertificate(paths.cert, pem, place);
+  const pem = await makeAuthority(authorityKey, location.nowMs);
+  const certificate = replaceCertificate(paths.cert, pem, location);
   const newAuthority = { ...paths, certificate, names: [], former, isKeyNew: found === undefined };
   return { authorityKey, newAuthority };
 }
@@ -218,12 +224,12 @@ function readKey(path: string): KeyObject | undefined {
   }
 }
 
-function writeKey(path: string, heir: ReturnType<typeof intendedOwnerOf>): KeyObject {
+function writeKey(path: string, intendedOwner: ReturnType<typeof intendedOwnerOf>): KeyObject {
   const key = makeKey();
   const pem = key.export({ type: "pkcs8", format: "pem" });
   try {
     writeFileSync(path, pem, { mode: keyMode, flag: "wx", flush: true });
-    transferOwnership(path, heir);
+    transferOwnership(path, intendedOwner);
   } catch (error) {
     // Another run of the command may have written the file in the meantime. That file must stay.
     if (!isFault(error, "EEXIST")) rmSync(path, { force: true });
@@ -237,16 +243,16 @@ function replaceCertificate(
   pem: string,
   { random }: CertificateDirectory,
 ): X509Certificate {
-  const draft = `${path}.${random.uuid().slice(0, 8)}`;
+  const tempPath = `${path}.${random.uuid().slice(0, 8)}`;
   try {
-    writeFileSync(draft, pem, { mode: certificateMode, flag: "wx", flush: true });
+    writeFileSync(tempPath, pem, { mode: certificateMode, flag: "wx", flush: true });
     // A stricter umask must not hide the renewed certificate from those who read the old one.
-    if (existsSync(path)) chmodSync(draft, statSync(path).mode & 0o777);
-    transferOwnership(draft, intendedOwnerOf(path));
-    renameSync(draft, path);
+    if (existsSync(path)) chmodSync(tempPath, statSync(path).mode & 0o777);
+    transferOwnership(tempPath, intendedOwnerOf(path));
+    renameSync(tempPath, path);
     return new X509Certificate(pem);
   } catch (error) {
-    rmSync(draft, { force: true });
+    rmSync(tempPath, { force: true });
     throw unusable("write", path, error);
   }
 }

@@ -60,8 +60,8 @@ export async function runCerts(
   // Missing parent directories aren't created. Otherwise, a typo in the path would lead to a
   // second authority.
   makeDirectory(directory);
-  const place = { directory, nowMs: clock.wallNow(), random: systemRandom };
-  const issued = await issue(place, request);
+  const location = { directory, nowMs: clock.wallNow(), random: systemRandom };
+  const issued = await issue(location, request);
   const next = request.isServer ? nodeLines : clientLines;
   for (const line of [...writtenLines(issued), ...next(issued.signed)]) print(line);
   return exitCodes.asAsked;

@@ -37,10 +37,15 @@ export async function ensureCertificates(
   const { issueIfDue, makeDirectory, pathsIn } = await import("./certificate-files.js");
   const directory = resolve(join(dataDir, "certs"));
   makeDirectory(directory, { recursive: true, mode: 0o700 });
-  const place = { directory, nowMs: clock.wallNow(), random: systemRandom, isSelfRenewing: true };
+  const location = {
+    directory,
+    nowMs: clock.wallNow(),
+    random: systemRandom,
+    isSelfRenewing: true,
+  };
   const [node, client] = [nodeRequest(["localhost", "127.0.0.1", "::1"]), clientRequest(["local"])];
   const sources = async (request: typeof node): Promise<CertificatePaths> => {
-    await issueIfDue(place, request, leftMsMin);
+    await issueIfDue(location, request, leftMsMin);
     return pathsIn(directory, request.file);
   };
   return { node: await sources(node), client: await sources(client) };

@@ -1,6 +1,6 @@
 /**
- * Reads a description from a file, applies it, and prints the difference.
- * A mistake in the file is a usage error, because nothing was done.
+ * Reads a description of logs, queues and schedules from a file, applies it, and prints the
+ * difference. A mistake in the file is a usage error, because nothing was done.
  */
 import { isUtf8 } from "node:buffer";
 import { createReadStream } from "node:fs";
@@ -25,7 +25,7 @@ import { withUnit } from "./with-unit.js";
 
 /** The largest file that `apply` reads. */
 export const mebibytesMax = 64;
-/** How long the requests under way may take after a signal, so that their outcomes are known. */
+/** How long the requests in flight may take after a signal, so that their outcomes are known. */
 const graceMs = 2000;
 const dialect: Dialect = {
   isDescription: true,
@@ -94,7 +94,7 @@ function withFlags(message: string): string {
   return message.replace(/apply with (force|prune)/, "apply with --$1");
 }
 
-/** The place that a message names. A field may follow it, as in `logs.a.queues.q: attempts`. */
+/** The path that a message names. A field may follow it, as in `logs.a.queues.q: attempts`. */
 function placeIn(message: string): string {
   const [place = ""] = /^[\w.~-]+(?:: \w+)?/.exec(message.replace("There is no field ", "")) ?? [];
   return place.replace(": ", ".");

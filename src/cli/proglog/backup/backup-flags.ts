@@ -72,7 +72,7 @@ export const backupCommand: ProglogCommand = {
       openOutput: () => outputOf(session),
       syncOutput: session.surroundings.syncStdout,
     };
-    await backup(options, { ...surroundingsOf(session), ...output });
+    await backup(options, { ...contextOf(session), ...output });
     return exitCodes.done;
   },
 };
@@ -94,7 +94,7 @@ export const restoreCommand: ProglogCommand = {
     const { hostname } = session.surroundings;
     const openInput = (): AsyncIterable<Buffer> => inputOf(session);
     const options = restoreOptions(split);
-    const surroundings = { ...surroundingsOf(session), hostname, openInput };
+    const surroundings = { ...contextOf(session), hostname, openInput };
     if (isBucketAddress(options.file)) {
       const { bucketRestoreOptions, restoreBucket } = await import("../bucket/restore-bucket.js");
       const all = bucketRestoreOptions(options, split, session.surroundings);
@@ -118,7 +118,7 @@ export const restoreCommand: ProglogCommand = {
   },
 };
 
-function surroundingsOf({ clock, output, stopping, surroundings }: Session): BackupContext {
+function contextOf({ clock, output, stopping, surroundings }: Session): BackupContext {
   const { random, writeError } = surroundings;
   return {
     clock,

@@ -1,7 +1,7 @@
 /**
  * Opens and writes backup files by the path that a person types.
  *
- * A backup is written to a draft of its own (temp-files.ts), and renamed once it is durable. So
+ * A backup is written to its own temporary file (temp-files.ts), and renamed once it is durable. So
  * a file with the final name is always complete. A backup may replace an older backup or an empty
  * file, but nothing else.
  */
@@ -54,7 +54,7 @@ export function locationOf(path: string): BackupLocation<NodeDisk> {
   if (statOf(directory)?.isDirectory() !== true) {
     throw new UsageError(`There is no directory ${directory}.`);
   }
-  // Drafts are created, so an existing file is only ever read.
+  // Temporary files are new, so an existing file is only ever read.
   const disk = new NodeDisk(realpathSync.native(directory), "read", "any");
   return { disk, name: basename(target) };
 }
@@ -95,7 +95,7 @@ export async function openBackup(path: string): Promise<DiskFile> {
 }
 
 /**
- * Writes a backup to a draft file, then renames it. Removes the draft if either step fails.
+ * Writes a backup to a temporary file, then renames it. Removes that file if either step fails.
  *
  * @throws UsageError if the file exists and isn't a backup; Error if a later backup has taken the
  *   name in the meantime; DiskError; what `write` throws.
@@ -106,8 +106,8 @@ export async function keepBackup<T>(
   write: (sink: BackupSink) => Promise<T>,
 ): Promise<T> {
   const formerMs = await replacedMs(disk, name);
-  const draft = tempNameOf(name, random);
-  const file = await disk.create(draft);
+  const tempName = tempNameOf(name, random);
+  const file = await disk.create(tempName);
   try {
     const written = await write(fileSink(file));
     await syncFile(file);
@@ -116,12 +116,12 @@ export async function keepBackup<T>(
       throw new Error(`A later backup has been saved as ${name} in the meantime, and is kept.`);
     }
     await file.close();
-    await disk.rename(draft, name);
+    await disk.rename(tempName, name);
     await disk.syncDirectory("");
     return written;
   } catch (error) {
     await file.close().catch(() => undefined);
-    await disk.remove(draft).catch(() => undefined);
+    await disk.remove(tempName).catch(() => undefined);
     throw error;
   }
 }

@@ -102,14 +102,14 @@ interface Target {
   readonly canStartAgain: () => boolean;
 }
 
-function targetOf(file: string, surroundings: CopyContext): Target {
-  const { openOutput, syncOutput, clock, random } = surroundings;
+function targetOf(file: string, context: CopyContext): Target {
+  const { openOutput, syncOutput, clock, random } = context;
   if (file !== pipeName) {
-    const place = locationOf(file);
+    const location = locationOf(file);
     const keep: Target["keep"] = async (copy) =>
       withDiskErrors(file, async () => {
-        await removeAbandonedTempFiles(place.disk, clock);
-        return keepBackup(place, random, copy);
+        await removeAbandonedTempFiles(location.disk, clock);
+        return keepBackup(location, random, copy);
       });
     return { keep, canStartAgain: () => true };
   }
@@ -144,10 +144,10 @@ export type Saved = BackupSummary | (BackupSummary & ClusterCounts);
  *
  * @throws UsageError; ProglogError if the cluster or the disk fails; the signal's reason.
  */
-export async function backup(options: BackupOptions, surroundings: CopyContext): Promise<Saved> {
-  const { clock, random, signal, print, note, showProgress } = surroundings;
+export async function backup(options: BackupOptions, context: CopyContext): Promise<Saved> {
+  const { clock, random, signal, print, note, showProgress } = context;
   const { file, servers, secrets, discovery, timeoutMs, logName, all } = options;
-  const target = targetOf(file, surroundings);
+  const target = targetOf(file, context);
   const connection = { servers, secrets, discovery, timeoutMs };
   const source = new LogSource({ ...connection, logName, clock, random, signal });
   const progress = new BackupProgress(clock, showProgress);
@@ -157,7 +157,7 @@ export async function backup(options: BackupOptions, surroundings: CopyContext):
     progress.onStall(() =>
       note(`Waiting for a node to send records, or for ${taker} to take them.`),
     );
-    const copying = { ...surroundings, options, source, target, progress, clusterId };
+    const copying = { ...context, options, source, target, progress, clusterId };
     const saved = await (all === true ? saveCluster(copying) : saveLog(copying));
     progress.end();
     const say = file === pipeName ? note : print;

@@ -2,7 +2,7 @@
  * Copies the records of one log into a backup, while compaction may be removing some of them.
  *
  * Invariants:
- * - If the copy has a hole, it also has the newer record for whose sake that one was removed.
+ * - If the copy has a hole, it also has the newer record that superseded the removed one.
  *   Otherwise a key would be missing.
  * - If the copy has a key's record, it doesn't miss the key's tombstone. Otherwise a deleted key
  *   would come back.

@@ -76,11 +76,8 @@ export interface RestoreContext extends BackupContext {
  * @throws UsageError; DamageError for an incomplete or damaged backup; ProglogError if the disk
  *   fails or is full; the signal's reason.
  */
-export async function restore(
-  options: RestoreOptions,
-  surroundings: RestoreContext,
-): Promise<Restored> {
-  const { print, note, openInput } = surroundings;
+export async function restore(options: RestoreOptions, context: RestoreContext): Promise<Restored> {
+  const { print, note, openInput } = context;
   const { file, json, dataDir } = options;
   const saved = file === pipeName ? undefined : await openBackup(file);
   try {
@@ -89,7 +86,7 @@ export async function restore(
       : withDiskErrors(file, async () => BackupReader.open(saved.path, chunksOf(saved))));
     const backupBytes = await saved?.size();
     const keepsSize = backup.contents.kind === "cluster" && options.segmentBytes === undefined;
-    const restored = await intoDirectory(options, surroundings, async (parts, progress) =>
+    const restored = await intoDirectory(options, context, async (parts, progress) =>
       restoreInto({
         ...parts,
         ...(keepsSize && { segmentBytes: checkpointIn(backup).segmentBytes }),

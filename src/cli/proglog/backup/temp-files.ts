@@ -1,7 +1,7 @@
 /**
- * The files that backups are written to before they get their names: `NAME.HOST-PID-RANDOM.part`.
+ * Names and cleans up the temporary files of backups: `NAME.HOST-PID-RANDOM.part`.
  *
- * Invariant: no two commands use the same draft. So removing a draft can only make its command
+ * Invariant: no two commands use the same temporary file. So removing one can only make its command
  * fail, and never puts a broken file under the final name.
  */
 import { lstat } from "node:fs/promises";
@@ -13,34 +13,34 @@ import type { Clock } from "../../../common/clock.js";
 import type { Random } from "../../../common/random.js";
 import type { NodeDisk } from "../../../storage/disk/node-disk.js";
 
-/** The part of a name that a draft keeps. The rest leaves room for the suffix. */
+/** The part of a name that a temporary file keeps. The rest leaves room for the suffix. */
 const stemBytesMax = 100;
-/** A draft of another host counts as abandoned if it hasn't changed for this long. */
+/** Another host's temporary file counts as abandoned if it hasn't changed for this long. */
 const idleMsMax = 3_600_000;
-const draftPattern = /\.([\da-f]{8})-(\d+)-[\da-f]{8}\.part$/;
+const tempNamePattern = /\.([\da-f]{8})-(\d+)-[\da-f]{8}\.part$/;
 
 function hostTag(): string {
   return crc32(hostname()).toString(16).padStart(8, "0");
 }
 
-/** A new name for a draft of this file. */
+/** A new name for a temporary version of this file. */
 export function tempNameOf(name: string, random: Random): string {
   const { read } = new TextEncoder().encodeInto(name, new Uint8Array(stemBytesMax));
   const owner = `${hostTag()}-${String(process.pid)}`;
   return `${name.slice(0, read)}.${owner}-${random.uuid().slice(0, 8)}.part`;
 }
 
-/** Removes the drafts that killed commands have left in a directory, whatever they were for. */
+/** Removes the temporary files that killed commands have left in a directory, for any backup. */
 export async function removeAbandonedTempFiles(disk: NodeDisk, clock: Clock): Promise<void> {
   for (const name of await disk.list("")) {
-    const [, host, pid] = draftPattern.exec(name) ?? [];
+    const [, host, pid] = tempNamePattern.exec(name) ?? [];
     if (host === undefined) continue;
     try {
       const { mtimeMs } = await lstat(join(disk.rootDirectory, name));
       const hasEnded = host === hostTag() && !isRunning(Number(pid));
       if (hasEnded || clock.wallNow() - mtimeMs > idleMsMax) await disk.remove(name);
     } catch {
-      // The draft has gone in the meantime, or belongs to another user.
+      // The file has gone in the meantime, or belongs to another user.
     }
   }
 }

@@ -95,16 +95,16 @@ export function bucketRestoreOptions(
  */
 export async function restoreBucket(
   options: BucketRestoreOptions,
-  surroundings: RestoreContext,
+  context: RestoreContext,
   timeoutMs: number,
 ): Promise<void> {
-  const { print, note } = surroundings;
+  const { print, note } = context;
   const { place, clusterId, untilMs, beforeEntry, acceptsDamage, skipsCheck, ...rest } = options;
   const { isLocal, toAddress: address, ...plain } = rest;
   const bucket = await openBucket(place);
   const target =
     address === undefined ? bucket : await openBucket({ ...place, address }, place.address);
-  const restored = await intoDirectory(plain, surroundings, async (parts, progress) =>
+  const restored = await intoDirectory(plain, context, async (parts, progress) =>
     restoreFromBucket({
       ...parts,
       bucket,

@@ -185,7 +185,7 @@ function searchOf(split: SplitArguments): ConsumePlan["search"] {
 class Consumption {
   readonly #plan: ConsumePlan;
   readonly #session: Session;
-  readonly #patience: StallTimeout;
+  readonly #stallTimeout: StallTimeout;
   readonly #progress: Progress;
   readonly #signal: AbortSignal;
   #ranges: readonly Range[] = [];
@@ -197,9 +197,9 @@ class Consumption {
     const { clock, timeoutMs, stopping, output, surroundings } = session;
     this.#plan = plan;
     this.#session = session;
-    this.#patience = new StallTimeout(clock, timeoutMs);
+    this.#stallTimeout = new StallTimeout(clock, timeoutMs);
     this.#progress = new Progress(surroundings, () => this.#progressText());
-    this.#signal = AbortSignal.any([stopping, output.gone, this.#patience.over]);
+    this.#signal = AbortSignal.any([stopping, output.gone, this.#stallTimeout.over]);
   }
 
   async run(): Promise<number> {
@@ -211,7 +211,7 @@ class Consumption {
     } catch (error) {
       failure = { error };
     }
-    this.#patience.stop();
+    this.#stallTimeout.stop();
     this.#progress.stop();
     await output.flush();
     await this.#committed;
@@ -224,7 +224,7 @@ class Consumption {
     if (stopping.aborted) return this.#plan.follow ? exitCodes.done : exitCodes.interrupted;
     if (output.gone.aborted) return exitCodes.done;
     const logName = this.#plan.topic ?? this.#session.logName;
-    const isLate = this.#patience.over.aborted;
+    const isLate = this.#stallTimeout.over.aborted;
     throw isLate ? await reasonOf(this.#plan, { ...this.#session, logName }) : failure.error;
   }
 
@@ -233,14 +233,14 @@ class Consumption {
     const { follow, exclusive, cursor, search, form, limit } = this.#plan;
     // With `exclusive`, the wait for the cursor must not count towards the timeout. So only the
     // client's own timeout applies, which starts after that wait.
-    if (!follow && !exclusive) this.#patience.start();
+    if (!follow && !exclusive) this.#stallTimeout.start();
     const tellIfNew = await lookAtCursor(this.#plan, this.#session, this.#signal);
     // Output that doesn't go to a file may reach the same terminal as the progress.
     const isToFile = surroundings.syncStdout !== undefined;
     const showsProgress = isToFile || search !== undefined;
     if (showsProgress && !follow && cursor === undefined) this.#progress.start();
     for await (const { record, at } of this.#records()) {
-      this.#patience.pause();
+      this.#stallTimeout.pause();
       if (!isToFile) this.#progress.hide();
       tellIfNew();
       const range = present(this.#ranges[at], "each loop has a range");
@@ -257,7 +257,7 @@ class Consumption {
       }
       if (isRecord) this.#count += 1;
       if (this.#count >= limit) break;
-      this.#patience.resume();
+      this.#stallTimeout.resume();
     }
     tellIfNew();
   }
@@ -285,7 +285,7 @@ class Consumption {
       const to = follow || range.hasOwnEnd === true ? range.bounds?.end : undefined;
       return this.#loop(range, { ...place, to, follow: follow && topic === undefined });
     });
-    const old = byTime(loops, () => this.#patience.resume());
+    const old = byTime(loops, () => this.#stallTimeout.resume());
     return follow && topic !== undefined ? this.#thenNew(old) : old;
   }
 
@@ -301,7 +301,7 @@ class Consumption {
     const { search, consistency } = this.#plan;
     const onProgress = (offset: number): void => {
       range.next = Math.max(range.next ?? 0, offset);
-      this.#patience.resume();
+      this.#stallTimeout.resume();
     };
     const filter = search && { ...search, onProgress };
     return range.log.consume({ ...options, ...filter, consistency, signal: this.#signal });
@@ -430,7 +430,7 @@ async function lookAtCursor(
 ): Promise<() => void> {
   if (cursor === undefined) return () => undefined;
   const listing = client.log(logName).cursors({ timeoutMs, signal });
-  // The loop has its own patience, and reports the error if it lasts.
+  // The consumer has its own timeout, and reports the error if it lasts.
   const cursors = await (exclusive ? listing : listing.catch(() => undefined));
   const known = cursors?.find(({ name }) => name === cursor);
   if (exclusive && typeof known?.holder === "string") {

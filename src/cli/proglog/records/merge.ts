@@ -1,14 +1,15 @@
 /**
- * Joins the records of several partitions into one sequence.
+ * Merges the records of several partitions into one sequence.
  *
- * Invariants: each partition keeps its order. A loop is asked for a record only after its previous
- * one has been taken, so a slow reader slows down all of them. Every loop is closed at the end.
+ * Invariants: each partition keeps its order. A consumer is asked for a record only after its
+ * previous one has been taken, so a slow reader slows down all of them. Every consumer is closed at
+ * the end.
  */
 import type { RecordLoop } from "../../../client/grpc/client-log.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
 import { mapConcurrent } from "../../../common/map-concurrent.js";
 
-/** A record, and the position of its loop in the list. */
+/** A record, and the position of its consumer in the list. */
 export interface Found {
   readonly record: ConsumedRecord;
   readonly at: number;
@@ -23,7 +24,7 @@ export async function* byTime(
   loops: readonly RecordLoop[],
   onAnswer: () => void,
 ): AsyncGenerator<Found, void> {
-  /** The next record of each loop that has one. The earliest is last. */
+  /** The next record of each consumer that has one. The earliest is last. */
   const heads: Found[] = [];
   const pull = async (at: number): Promise<void> => {
     const result = await loops[at]?.next();

@@ -50,7 +50,7 @@ export async function warnOfPartitions(session: Session, advice: string): Promis
     if (length === 0) return;
     surroundings.complain(`The topic ${logName} has ${length + 1} partitions. ${advice}`);
   } catch (error) {
-    // The command may still work: without a leader, or without the right to list logs.
+    // The command may still work: without a leader, or without permission to list logs.
     if (!(error instanceof ProglogError)) throw error;
   }
 }

@@ -1,6 +1,6 @@
 /**
  * The ranges that `consume` reads: `--from` and `--to` as they were typed, and as offsets of each
- * log. A range also knows how far the command has come in it.
+ * log. A range also tracks the command's progress.
  *
  * Invariant: every wanted record before `next` has been printed, and none after it.
  */
@@ -17,7 +17,7 @@ import { parseTime, timeForms } from "../time-flag.js";
 /** What `--from` and `--to` take, for help and errors. */
 export const boundForms = `an offset, earliest, latest, -N for the last N records, or ${timeForms}`;
 
-/** Returns the place in each of `count` logs. @throws UsageError if it names more, or fewer. */
+/** Returns the bound in each of `count` logs. @throws UsageError if it names more, or fewer. */
 export type RangeBounds = (count: number, nowMs: number) => readonly From[];
 
 /** A range of one log. */
@@ -41,15 +41,15 @@ export function boundsOf(split: SplitArguments, flag: string): RangeBounds | und
   const given = textOf(split, flag);
   if (given === undefined) return undefined;
   const texts = /^\d+(?:,\d+)+$/.test(given) ? given.split(",") : [given];
-  const placeOf = (text: string, nowMs: number): From => {
-    const place = parsePlace(text, nowMs);
-    if (place !== undefined) return place;
+  const boundOf = (text: string, nowMs: number): From => {
+    const bound = parseBound(text, nowMs);
+    if (bound !== undefined) return bound;
     throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${boundForms}.`);
   };
-  for (const text of texts) placeOf(text, 0);
+  for (const text of texts) boundOf(text, 0);
   return (count, nowMs) => {
     if (texts.length === 1 || texts.length === count) {
-      return Array.from({ length: count }, (_, at) => placeOf(texts[at] ?? given, nowMs));
+      return Array.from({ length: count }, (_, at) => boundOf(texts[at] ?? given, nowMs));
     }
     const wanted = count === 1 ? "one" : `one, or one for each of the ${count} partitions`;
     throw new UsageError(`--${flag} has ${texts.length} offsets; give ${wanted}.`);
@@ -62,7 +62,7 @@ export function checkOrder(from: From | undefined, to: From | undefined): void {
   throw new UsageError("--to is earlier than --from, so no record is between them.");
 }
 
-function parsePlace(text: string, nowMs: number): From | undefined {
+function parseBound(text: string, nowMs: number): From | undefined {
   if (text === "earliest" || text === "latest") return text;
   const value = /^-?\d{1,16}$/.test(text) ? Number(text) : NaN;
   // `-0` stands for the last 0 records, so start at the end.
@@ -73,25 +73,25 @@ function parsePlace(text: string, nowMs: number): From | undefined {
 }
 
 /** True for `-N`. */
-export function isCountFromEnd(place: From | undefined): place is number {
-  return typeof place === "number" && place < 0;
+export function isCountFromEnd(bound: From | undefined): bound is number {
+  return typeof bound === "number" && bound < 0;
 }
 
 /** For the client, `-N` counts offsets. In a log with holes, this finds the last N records. */
-export async function pastHoles(range: Range, place: From, limits: ReadOptions): Promise<From> {
+export async function pastHoles(range: Range, bound: From, limits: ReadOptions): Promise<From> {
   const { log, hasHoles = false } = range;
-  if (!hasHoles || !isCountFromEnd(place)) return place;
+  if (!hasHoles || !isCountFromEnd(bound)) return bound;
   const end = await log.endOffset(limits);
   const start = (await firstOffset(log, "earliest", limits)) ?? end;
-  const countIn = async (stretch: Offsets, max: number): Promise<number | undefined> => {
+  const countIn = async (offsets: Offsets, max: number): Promise<number | undefined> => {
     let count = 0;
-    for await (const record of log.consume({ ...limits, from: stretch.start, to: stretch.end })) {
+    for await (const record of log.consume({ ...limits, from: offsets.start, to: offsets.end })) {
       if (!isStub(record)) count += 1;
       if (count > max) return undefined;
     }
     return count;
   };
-  const found = end + place <= start ? start : await startOfLast(-place, { start, end }, countIn);
+  const found = end + bound <= start ? start : await startOfLast(-bound, { start, end }, countIn);
   return found === start ? "earliest" : found;
 }
 
@@ -109,11 +109,11 @@ async function firstOffset(
 export async function bounded(range: Range, to: From, limits: ReadOptions): Promise<Range> {
   const { log, from } = range;
   const last = await log.endOffset(limits);
-  const offsetAt = async (place: From): Promise<number> => {
-    if (place === "latest") return last;
+  const offsetAt = async (bound: From): Promise<number> => {
+    if (bound === "latest") return last;
     // Count back from the end of the range. The log's own end may have moved on since.
-    if (typeof place === "number") return place >= 0 ? place : Math.max(0, last + place);
-    return (await firstOffset(log, place, limits)) ?? last;
+    if (typeof bound === "number") return bound >= 0 ? bound : Math.max(0, last + bound);
+    return (await firstOffset(log, bound, limits)) ?? last;
   };
   const wanted = await offsetAt(from);
   const isOffset = typeof from === "number" && from >= 0;

@@ -24,7 +24,7 @@ import { memberText } from "../json-lines.js";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** These say where a record was. Its copy gets a place of its own. */
+/** These say where a record was. Its copy gets a position of its own. */
 const placeNames = ["offset", "timestamp", "partition"];
 const knownNames: ReadonlySet<string> = new Set([
   ...["message", "encoding", "json", "unparsed", "jsonText", "isNull", "isRemoved"],

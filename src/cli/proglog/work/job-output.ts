@@ -1,5 +1,5 @@
 /**
- * What happens to the output of a job's program: it's kept as the result or the error, or passed on
+ * Handles the output of a job's program: it's kept as the result or the error, or passed on
  * to the worker's own output.
  *
  * Invariant: the memory is bounded, however much the program prints.

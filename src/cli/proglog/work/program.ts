@@ -1,8 +1,8 @@
 /**
- * The program of `queues work`: starts it for a job, and turns its end into the job's.
+ * Runs the program of `queues work` for a job, and turns its exit status into the job's outcome.
  *
- * Invariants: the program's environment has none of the worker's credentials. No job pays for a
- * program that can't be started. No job is done before its output is written.
+ * Invariants: the program's environment has none of the worker's credentials. A job doesn't lose an
+ * attempt if the program can't be started. No job is done before its output is written.
  */
 import { GiveUp } from "../../../client/core/queues/job.js";
 import { onAbort } from "../../../common/abort.js";

@@ -1,7 +1,7 @@
 /**
  * The worker's standard output and standard error, which its programs share.
  *
- * Invariant: one write at a time is under way in each file. A full pipe takes only a part of a
+ * Invariant: one write at a time is in flight in each file. A full pipe takes only a part of a
  * write, so after `2>&1`, the other stream could otherwise get into the middle of a line.
  */
 import { fstatSync } from "node:fs";
