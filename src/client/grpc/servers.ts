@@ -118,8 +118,6 @@ export class Servers {
   #standbys = new Map<string, string>();
   /** The id of the node that last voted at each seed, which may be another name for its address. */
   readonly #seedNodes = new Map<string, string>();
-  /** The seeds that have answered their last request for the members. */
-  readonly #answeringSeeds = new Set<string>();
   #refreshing: Promise<boolean> | undefined;
   #refreshedMs: number | undefined;
   #silentRounds = 0;
@@ -243,10 +241,7 @@ export class Servers {
       });
     if (typeof list?.clusterId !== "string") return undefined;
     const { clusterId, node, leader, recoveredFrom } = list;
-    if (this.#parts.seeds.includes(address)) {
-      this.#seedNodes.set(address, node.id);
-      this.#answeringSeeds.add(address);
-    }
+    if (this.#parts.seeds.includes(address)) this.#seedNodes.set(address, node.id);
     return { clusterId, node: node.id, hasLeader: leader !== null, recoveredFrom, list };
   }
 
@@ -353,36 +348,24 @@ export class Servers {
     const leader = this.#leader ?? this.#leadingSeed;
     if (leader !== undefined && !this.#isCooling(leader)) return leader;
     if (relay !== undefined && !this.#isCooling(relay)) return relay;
-    return this.#oneOf(this.#targets());
-  }
-
-  /**
-   * The addresses for calls. A silent seed that isn't a member may be a spare host in another
-   * region. A call there would cost a timeout, so that seed is only asked for the members.
-   */
-  #targets(): string[] {
-    return this.addresses().filter((one) => this.#answeringSeeds.has(one) || this.#isMember(one));
+    return this.#oneOf(this.addresses());
   }
 
   /** Returns the node to read from: if possible a quick follower, and none of `except`. */
   readTarget(except: readonly string[] = []): string {
     const { readsFromMembers = false } = this.#parts;
-    const targets = this.#targets();
-    const others = targets.filter(
+    const others = this.addresses().filter(
       (address) => !except.includes(address) && (!readsFromMembers || this.#isMember(address)),
     );
     const avoided = readsFromMembers ? undefined : this.#leader;
     const ready = others.filter((address) => this.#isPreferred(address));
-    // A silent seed may have become the only way, for example after a failover to its region.
-    const needsSeeds = ready.length === 0 && targets.length < this.addresses().length;
-    if (needsSeeds && this.isOlderThan(lookBehindMs)) void this.refresh();
     const quick = this.readTimes.withoutSlow(ready);
     const fit = quick.filter((address) => address !== avoided);
     this.#turn += 1;
     const next = fit[this.#turn % Math.max(1, fit.length)];
     // If the only other members are slow, the leader is better.
     if (next === undefined && quick.length < ready.length) return this.#oneOf(quick);
-    return next ?? this.#oneOf(others.length > 0 ? others : targets);
+    return next ?? this.#oneOf(others.length > 0 ? others : this.addresses());
   }
 
   #isPreferred(address: string): boolean {
@@ -557,7 +540,7 @@ export class Servers {
             if (isRefusal(error)) {
               if (!isTold) this.#refusal = error;
               answers += 1;
-            } else if (!this.lookout.isBalanced(address)) this.#answeringSeeds.delete(address);
+            }
             // An error without a cause is a timeout. A node that is only slow may soon be the
             // leader, so it isn't avoided.
             if (error instanceof Error && error.cause !== undefined) {
@@ -576,7 +559,6 @@ export class Servers {
   }
 
   #noteSeed(address: string, { node, leader, term }: ServerList): void {
-    if (this.#parts.seeds.includes(address)) this.#answeringSeeds.add(address);
     if (!this.#told().includes(address) && this.#parts.seeds.includes(address))
       this.lookout.hear(address, { term, node: node?.id });
     if (this.#parts.discovery) return;

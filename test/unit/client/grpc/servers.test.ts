@@ -377,28 +377,6 @@ test("another cluster's answer to the first probe doesn't make an address usable
   expect([servers.writeTarget(), servers.readTarget()]).toEqual(["tunnel:1", "tunnel:1"]);
 });
 
-test("a silent seed that isn't a member gets calls only while it answers", async () => {
-  const clock = manualClock();
-  let isSilent = true;
-  const ask = async (address: string): Promise<ServerList> =>
-    address === "spare:1" && isSilent ? Promise.reject(new Error("timeout")) : status;
-  const servers = serversOf({}, { seeds: ["a:1", "spare:1"], clock, ask });
-  const targetsAfterFailure = async (): Promise<string[]> => {
-    await new Promise(setImmediate);
-    servers.failed("a:1");
-    return [servers.readTarget(["a:1"]), servers.writeTarget()];
-  };
-  await servers.refresh();
-  expect(await targetsAfterFailure()).toEqual(["a:1", "a:1"]);
-  isSilent = false;
-  clock.advance(3000);
-  servers.readTarget(["a:1"]);
-  expect(await targetsAfterFailure()).toEqual(["spare:1", "spare:1"]);
-  isSilent = true;
-  await servers.refresh();
-  expect(await targetsAfterFailure()).toEqual(["a:1", "a:1"]);
-});
-
 /** A client whose seed `alias:1` leads to this member. `far:1` is a standby. */
 async function withAliasOf(id: string): Promise<Servers> {
   const plain = listOf(["a:1", "far:1"], "a:1");
