@@ -233,9 +233,9 @@ export class PeerStream {
     if (clock.now() >= (this.#graceEndMs ?? Infinity)) this.#graceEndMs = undefined;
     else if (reason === this.#loggedReason) return;
     this.#loggedReason = reason;
-    const fields = { ...this.#fields(), reason };
-    if (this.#graceEndMs === undefined) logger.warn(fields, "peer-stream-down");
-    else logger.info(fields, "peer-stream-down");
+    if (this.#graceEndMs === undefined)
+      logger.warn({ ...this.#fields(), reason }, "peer-stream-down");
+    else logger.info({ ...this.#fields(), reason }, "peer-stream-down");
   }
 
   #pause(reason: string): void {
