@@ -123,6 +123,10 @@ function e2e(...files: string[]): Suite {
   };
 }
 
+function lengthy(files: readonly string[]): Suite {
+  return { group: 0, files, timeoutMs: 900_000, workers: 3, sharesProcesses: true };
+}
+
 const suites: Readonly<Record<string, Suite>> = {
   failover: { group: 3, files: ["e2e/core/failover.timed"], timeoutMs: 180_000, workers: 1 },
   timed: { group: 3, files: ["**/*.timed"], timeoutMs: 180_000, workers: 1 },
@@ -137,13 +141,10 @@ const suites: Readonly<Record<string, Suite>> = {
     env: { ...inMemory, ...allVersions },
   },
   alerts: e2e("deploy/monitoring/alerts", "deploy/monitoring/disk-forecast"),
-  lengthy: {
-    group: 0,
-    files: lengthyTests(),
-    timeoutMs: 900_000,
-    workers: 3,
-    sharesProcesses: true,
-  },
+  restores: lengthy(
+    lengthyTests().filter((name) => /^unit\/(restore|service\/bucket)\//.test(name)),
+  ),
+  lengthy: lengthy(lengthyTests()),
   simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000, workers: 3 },
   soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
   kills: { group: 1, files: ["e2e/core/sigkill"], timeoutMs: 180_000, env: clusterVariables },
@@ -156,6 +157,7 @@ const suites: Readonly<Record<string, Suite>> = {
   kafka: e2e("e2e/kafka/*"),
   commands: e2e("e2e/commands/*"),
   security: e2e("e2e/security/*"),
+  features: e2e("e2e/damage/*", "e2e/errors/*", "e2e/logs/*", "e2e/clients/nginx"),
   e2e: e2e("e2e/**/*"),
   hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000, env: {} },
   // Each file has its own Docker engine.

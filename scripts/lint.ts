@@ -7,9 +7,8 @@ import { once } from "node:events";
 
 import { useTools } from "./tools.js";
 
-/** It takes longer than all others together, so in CI it gets the spare time first. */
-const slowCheck = "eslint . --max-warnings 0";
 const checks = [
+  "eslint . --max-warnings 0",
   "prettier --check --log-level warn .",
   "knip --no-progress",
   "buf lint",
@@ -27,7 +26,4 @@ async function run(command: string): Promise<void> {
 
 await useTools();
 if (process.argv.includes("--fix")) for (const command of fixes) await run(command);
-else {
-  await run(slowCheck);
-  await Promise.all(checks.map(run));
-}
+else await Promise.all(checks.map(run));
