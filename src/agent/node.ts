@@ -433,7 +433,8 @@ class Node implements StartedNode {
       self: () => this.#self,
       clusterId: () => this.clusterId ?? undefined,
       format: () => this.#core?.replica.formats.applied ?? 1,
-      onStranger: ({ clusterId, from }) => this.#core?.cluster.formerMembers.hear(clusterId, from),
+      onForeignCluster: ({ clusterId, from }) =>
+        this.#core?.cluster.formerMembers.hear(clusterId, from),
       clock,
       random,
       logger: this.#logger,

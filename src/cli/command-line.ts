@@ -80,24 +80,24 @@ interface ConfigurableArgv extends Argv {
 /** Runs a command, and resolves with the exit code for the process. */
 export async function runCommandLine(
   args: readonly string[],
-  surroundings: ProcessContext,
+  context: ProcessContext,
 ): Promise<number> {
   try {
-    const run = await decide(args, surroundings);
+    const run = await decide(args, context);
     return await run();
   } catch (error) {
     const message = messageOf(error);
     if (!(error instanceof UsageError)) {
-      surroundings.complain(message);
+      context.complain(message);
       return exitCodes.couldNotRun;
     }
     const command = withOwnFlags.filter((name) => name === args[0]);
-    surroundings.complain(`${message} See ${["proglog-node", ...command].join(" ")} --help.`);
+    context.complain(`${message} See ${["proglog-node", ...command].join(" ")} --help.`);
     return exitCodes.usage;
   }
 }
 
-async function decide(args: readonly string[], surroundings: ProcessContext): Promise<Run> {
+async function decide(args: readonly string[], context: ProcessContext): Promise<Run> {
   // If yargs prints the help or the version, there is nothing to run.
   let run: Run = async () => exitCodes.asAsked;
   const choose = (chosen: Run): void => {
@@ -109,7 +109,7 @@ async function decide(args: readonly string[], surroundings: ProcessContext): Pr
     "hide-types": true,
   });
   const isHelpAsked = args.some((arg) => helpRequest.test(arg));
-  const decision = { surroundings, choose, isHelpAsked };
+  const decision = { context, choose, isHelpAsked };
   const parser = addTools(addCommands(plain, decision), decision)
     .scriptName("proglog-node")
     .locale("en")
@@ -120,7 +120,7 @@ async function decide(args: readonly string[], surroundings: ProcessContext): Pr
       "parse-positional-numbers": false,
     })
     .usage(usage)
-    .version(surroundings.version)
+    .version(context.version)
     .help()
     .alias("help", "h")
     .wrap(columns)
@@ -144,7 +144,7 @@ function complaintOf(message: string): string {
 }
 
 interface Decision {
-  readonly surroundings: ProcessContext;
+  readonly context: ProcessContext;
   readonly choose: (run: Run) => void;
   readonly isHelpAsked: boolean;
 }
@@ -160,17 +160,17 @@ function withNodeFlags(command: Argv, isHelpAsked: boolean, keys?: readonly stri
   return command.epilogue(optionsNote);
 }
 
-function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decision): Argv {
+function addCommands(parser: Argv, { context, choose, isHelpAsked }: Decision): Argv {
   return parser
     .command(
       ["start", "$0"],
       "Run a node",
       (command) => withNodeFlags(command, isHelpAsked, nodeOptionKeys),
       (split) => {
-        const resolved = optionsFrom(split, surroundings);
+        const resolved = optionsFrom(split, context);
         choose(async () => {
           const { start } = await import("./proglog-node/start.js");
-          return start(resolved, surroundings);
+          return start(resolved, context);
         });
       },
     )
@@ -183,8 +183,8 @@ function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decisi
           describe: "Print one JSON object.",
         }),
       (split) => {
-        const resolved = optionsFrom(split, surroundings);
-        choose(async () => runConfig(resolved, split.json === true, surroundings));
+        const resolved = optionsFrom(split, context);
+        choose(async () => runConfig(resolved, split.json === true, context));
       },
     )
     .command(
@@ -192,11 +192,11 @@ function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decisi
       "Serve the REST API of a cluster",
       (command) => withNodeFlags(command, isHelpAsked, gatewayOptionKeys),
       (split) => {
-        const resolved = optionsFrom(split, surroundings);
+        const resolved = optionsFrom(split, context);
         const options = gatewayOptions(resolved);
         choose(async () => {
           const { runGateway } = await import("./proglog-node/gateway.js");
-          return runGateway(options, resolved.warnings, surroundings);
+          return runGateway(options, resolved.warnings, context);
         });
       },
     )
@@ -208,21 +208,21 @@ function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decisi
         const { slotsDir } = readFlags({ slotsDir: optionTable.slotsDir }, split);
         choose(async () => {
           const { listSlots } = await import("./proglog-node/slots.js");
-          return listSlots(slotsDir, surroundings);
+          return listSlots(slotsDir, context);
         });
       },
     );
 }
 
-function addTools(parser: Argv, { surroundings, choose }: Decision): Argv {
+function addTools(parser: Argv, { context, choose }: Decision): Argv {
   return parser
     .command(
       "cluster",
       "Run several nodes on this machine",
       (command) => addFlags(command, clusterTable),
       (split) => {
-        const options = clusterOptions(split, surroundings);
-        choose(async () => runCluster(options, surroundings));
+        const options = clusterOptions(split, context);
+        choose(async () => runCluster(options, context));
       },
     )
     .command(
@@ -237,8 +237,8 @@ function addTools(parser: Argv, { surroundings, choose }: Decision): Argv {
           })
           .epilogue(certsNote),
       (split) => {
-        const options = certsOptions(split, surroundings);
-        choose(async () => runCerts(options, surroundings));
+        const options = certsOptions(split, context);
+        choose(async () => runCerts(options, context));
       },
     )
     .command(
@@ -253,7 +253,7 @@ function addTools(parser: Argv, { surroundings, choose }: Decision): Argv {
       (split) => {
         choose(async () => {
           const { inspect } = await import("./proglog-node/inspect.js");
-          return inspect(split.directory, surroundings);
+          return inspect(split.directory, context);
         });
       },
     )
@@ -263,7 +263,7 @@ function addTools(parser: Argv, { surroundings, choose }: Decision): Argv {
       (command) => addRecoverFlags(command).epilogue(recoverNote),
       (split) => {
         const options = recoverOptions(split);
-        choose(async () => runRecover(options, surroundings));
+        choose(async () => runRecover(options, context));
       },
     );
 }

@@ -345,7 +345,7 @@ export class Client extends ClientLog implements AsyncDisposable {
     this.#shared.reads.parts.servers.choice.close();
     await Promise.all(producers.values().map(async (producer) => producer.close()));
     await Promise.all(this.#calls.leaving);
-    this.#shared.reads.parts.servers.lookout.close();
+    this.#shared.reads.parts.servers.liveness.close();
     await new Promise<void>((resolve) => {
       const timer = options.clock.setTimer(closeMsMax, resolve);
       void this.#channels.close().then(() => {

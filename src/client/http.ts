@@ -416,7 +416,7 @@ export class HttpClient extends HttpLog {
     if (this.#calls.leaving.length > 0) await Promise.all(this.#calls.leaving);
     this.#tokens?.close();
     this.#servers.cluster.choice.close();
-    this.#servers.lookout.close();
+    this.#servers.liveness.close();
   }
 }
 

@@ -114,8 +114,8 @@ export class GatewayCluster implements ClusterService {
 
   async #gather(): Promise<Explanation> {
     const { peers } = this.#parts;
-    const { detours } = this.#parts.members;
-    const members = (await this.status()).members.map((member) => detours.to(member));
+    const { fallbacks } = this.#parts.members;
+    const members = (await this.status()).members.map((member) => fallbacks.to(member));
     const answers = await askAll(members, peers);
     const nothing = await this.localExplanation();
     // The gateway itself knows nothing relevant, so the explanation starts from the first member

@@ -27,7 +27,7 @@ interface MemberAddress {
 /** What is known about a member's advertised address. */
 interface AddressState extends MemberAddress {
   state: "untried" | "failed" | "reached";
-  detour?: string | undefined;
+  fallback?: string | undefined;
 }
 
 export interface FallbackAddressesParts {
@@ -64,8 +64,8 @@ export class FallbackAddresses {
 
   answered(member: MemberAddress): void {
     const entry = this.#entryOf(member);
-    if (entry?.detour !== undefined && this.#parts.hasRpcProxy === true) return;
-    if (entry !== undefined) Object.assign(entry, { state: "reached", detour: undefined });
+    if (entry?.fallback !== undefined && this.#parts.hasRpcProxy === true) return;
+    if (entry !== undefined) Object.assign(entry, { state: "reached", fallback: undefined });
   }
 
   missed(address: string): void {
@@ -77,12 +77,12 @@ export class FallbackAddresses {
   /** True if the gateway has never reached this member at its address, and has no fallback. */
   isOutOfReach(member: MemberAddress): boolean {
     const entry = this.#entryOf(member);
-    return entry?.state === "failed" && entry.detour === undefined;
+    return entry?.state === "failed" && entry.fallback === undefined;
   }
 
   /** The member, with the address that the gateway should call. */
   to<Member extends MemberAddress>(member: Member): Member {
-    const fallback = this.#entryOf(member)?.detour;
+    const fallback = this.#entryOf(member)?.fallback;
     return fallback === undefined ? member : { ...member, rpcAddr: fallback };
   }
 
@@ -115,14 +115,14 @@ export class FallbackAddresses {
     const addresses = found.filter(({ id }) => id === entry.id).map(({ rpcAddr }) => rpcAddr);
     const fallback = addresses.find((address) => address !== entry.rpcAddr) ?? addresses[0];
     // Keep a fallback address that doesn't answer in time. Drop it if another node answers there.
-    if (fallback === undefined && !found.some(({ rpcAddr }) => rpcAddr === entry.detour)) return;
-    if (fallback !== undefined && fallback !== entry.detour) {
+    if (fallback === undefined && !found.some(({ rpcAddr }) => rpcAddr === entry.fallback)) return;
+    if (fallback !== undefined && fallback !== entry.fallback) {
       this.#parts.logger.info(
         { id: entry.id, rpcAddr: entry.rpcAddr, detour: fallback },
         "member-detour",
       );
     }
-    entry.detour = fallback;
+    entry.fallback = fallback;
   }
 
   async #whoIsAt(rpcAddr: string): Promise<MemberAddress | undefined> {

@@ -88,7 +88,7 @@ const refusedMax = 64;
 
 export class GatewayMembers {
   readonly servers: Servers;
-  readonly detours: FallbackAddresses;
+  readonly fallbacks: FallbackAddresses;
   readonly clock: Clock;
   /** The bounds of the default log. */
   readonly bounds = new KnownBounds();
@@ -121,7 +121,7 @@ export class GatewayMembers {
     this.#parts = parts;
     this.clock = clock;
     this.#options = { ...defaults, ...options };
-    this.detours = new FallbackAddresses(parts);
+    this.fallbacks = new FallbackAddresses(parts);
     this.servers = new Servers({
       seeds: join,
       discovery: true,
@@ -129,7 +129,7 @@ export class GatewayMembers {
       refreshMs: Infinity,
       clock,
       random,
-      ask: async (address) => this.detours.applied(await this.#ask(address)),
+      ask: async (address) => this.fallbacks.applied(await this.#ask(address)),
       channels,
       standing: parts.standing,
       onReplaced: (formerId) => {
@@ -138,7 +138,7 @@ export class GatewayMembers {
         if (!this.#isClosed) parts.onReplaced?.(this.servers.choice.standing);
       },
       onMembers: (addresses) => {
-        channels.keepOnly(new Set([...addresses, ...this.detours.addresses]));
+        channels.keepOnly(new Set([...addresses, ...this.fallbacks.addresses]));
         if (!this.#isClosed) this.#updateMembers();
       },
     });
@@ -153,7 +153,7 @@ export class GatewayMembers {
     this.#isClosed = true;
     this.#timer?.cancel();
     this.servers.choice.close();
-    this.servers.lookout.close();
+    this.servers.liveness.close();
   }
 
   get clusterId(): string | null {
@@ -262,7 +262,7 @@ export class GatewayMembers {
   async #findLeader(former: LeaderHint | undefined, refusal?: ProglogError): Promise<LeaderHint> {
     const named = refusal?.leader;
     if (named !== undefined && named.rpcAddr !== "" && named.id !== former?.id) {
-      return this.detours.to(named);
+      return this.fallbacks.to(named);
     }
     // Ask twice: a round that is in flight may have started before the former leader failed.
     for (let round = 0; round < 2; round += 1) {
@@ -310,7 +310,7 @@ export class GatewayMembers {
     if (this.count === 0 || this.replacement !== undefined) return this.noMember();
     const options = { retryAfterMs: 1000, cause };
     const named = this.#newest?.leader ?? null;
-    if (named !== null && this.detours.isOutOfReach(named)) {
+    if (named !== null && this.fallbacks.isOutOfReach(named)) {
       const detail =
         `This gateway can't reach the leader ${named.name} at ${named.rpcAddr}, or through ` +
         "--join. Check the network between them, and the leader's --advertise-rpc-addr.";
@@ -359,7 +359,7 @@ export class GatewayMembers {
       for (const address of this.#parts.join) addresses.add(address);
     }
     for (const address of addresses) this.#ask(address).catch(() => undefined);
-    void this.detours.search();
+    void this.fallbacks.search();
     if (this.clusterId !== null) void this.servers.choice.settle();
     if (this.leader === undefined) this.#leaderlessSinceMs ??= clock.now();
     else this.#leaderlessSinceMs = undefined;
@@ -410,9 +410,9 @@ export class GatewayMembers {
     const { clusterId, node, term, commitIndex, appliedIndex } = status;
     if (this.#newest === undefined) logger.info({ address, clusterId }, "cluster-found");
     if (this.#newest === undefined || !isNewer(this.#newest, status)) this.#newest = status;
-    this.detours.list(this.#newest.members);
-    this.detours.answered({ id: node.id, rpcAddr: address });
-    const reachable = this.detours.applied(status);
+    this.fallbacks.list(this.#newest.members);
+    this.fallbacks.answered({ id: node.id, rpcAddr: address });
+    const reachable = this.fallbacks.applied(status);
     const { leader } = reachable;
     this.servers.take(reachable);
     this.#refused.delete(address);
@@ -442,7 +442,7 @@ export class GatewayMembers {
     if (this.#isClosed) return;
     const { logger } = this.#parts;
     this.servers.failed(address, error);
-    this.detours.missed(address);
+    this.fallbacks.missed(address);
     const member = this.#members.find(({ rpcAddr }) => rpcAddr === address);
     if (this.#answers.delete(address) && member !== undefined) {
       const { id, name, rpcAddr } = member;

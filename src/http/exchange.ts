@@ -64,7 +64,7 @@ export class Exchange {
   readonly response: ServerResponse;
   readonly host: ExchangeHost;
   readonly path: string;
-  readonly visit: AuthContext;
+  readonly auth: AuthContext;
   /** The values of the `access_token` parameter, which is removed from `target` and `query`. */
   readonly queryTokens: readonly string[];
   /** The path and query, not yet decoded. */
@@ -105,7 +105,7 @@ export class Exchange {
     this.request = request;
     this.response = response;
     this.#expectsContinue = expectsContinue;
-    this.visit = new AuthContext(host, "http", () => request.socket.remoteAddress ?? "");
+    this.auth = new AuthContext(host, "http", () => request.socket.remoteAddress ?? "");
     [this.target, this.queryTokens] = splitTokens(originForm(request.url ?? "/"));
     const mark = this.target.indexOf("?");
     const path = mark < 0 ? this.target : this.target.slice(0, mark);
@@ -182,7 +182,7 @@ export class Exchange {
    */
   async requireLog(mayCreate: boolean): Promise<void> {
     // The caller may have lost its permission while the body was arriving.
-    if (this.visit.revoked !== undefined) throw this.visit.revoked;
+    if (this.auth.revoked !== undefined) throw this.auth.revoked;
     if (this.#missing === undefined) return;
     const { name, error } = this.#missing;
     if (!mayCreate) throw error;
@@ -207,13 +207,11 @@ export class Exchange {
     beforeCold?: ReadOptions["beforeCold"],
   ): Promise<Out<N>> {
     const { call, waitingCalls } = this.host;
-    const { visit, span } = this;
-    if (operations[name].kind === "write" && visit.revoked !== undefined) throw visit.revoked;
-    const scope = visit.scopeOf(operations[name].right);
+    const { auth, span } = this;
+    if (operations[name].kind === "write" && auth.revoked !== undefined) throw auth.revoked;
+    const scope = auth.scopeOf(operations[name].right);
     const run = async (signal: AbortSignal): Promise<Out<N>> =>
-      visit.run(name, request, async () =>
-        call(name, request, { scope, signal, span, beforeCold }),
-      );
+      auth.run(name, request, async () => call(name, request, { scope, signal, span, beforeCold }));
     if (waitMsOf(name, request) === 0) return run(this.signal);
     if (!waitingCalls.take(1))
       throw new ProglogError("overloaded", "Too many requests are waiting. Retry later.");
@@ -238,8 +236,8 @@ export class Exchange {
    * @throws ProglogError `unauthenticated`, `permission-denied`.
    */
   scopeOf(needed: Right): LogScope {
-    if (this.visit.revoked !== undefined) throw this.visit.revoked;
-    return this.visit.scopeOf(needed);
+    if (this.auth.revoked !== undefined) throw this.auth.revoked;
+    return this.auth.scopeOf(needed);
   }
 
   get isHead(): boolean {
@@ -269,11 +267,11 @@ export class Exchange {
    *   client disconnects or loses its permission, or the node stops.
    */
   async patiently<T>(wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    const { signal, visit, host } = this;
+    const { signal, auth, host } = this;
     const refusal =
-      visit.revoked ?? visit.takeShare("waiting calls", host.options.connectionsMax / 2);
+      auth.revoked ?? auth.takeShare("waiting calls", host.options.connectionsMax / 2);
     if (refusal !== undefined) throw refusal;
-    visit.onRevoked = (reason) => this.stopWaiting(reason);
+    auth.onRevoked = (reason) => this.stopWaiting(reason);
     this.#isWaiting = true;
     if (this.host.isClosing()) this.stopWaiting();
     try {
@@ -308,7 +306,7 @@ export class Exchange {
   markClosed(turn?: Promise<void>): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.visit.end();
+    this.auth.end();
     const tell = (): void => {
       for (const listener of this.#whenClosed.splice(0)) listener();
     };

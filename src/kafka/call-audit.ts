@@ -50,7 +50,7 @@ export class CallAudit {
   constructor(session: Session, operation: string) {
     this.#session = session;
     this.#operation = operation;
-    session.visit.rehearse(checkSignIn, { operation: "SaslAuthenticate" });
+    session.auth.rehearse(checkSignIn, { operation: "SaslAuthenticate" });
   }
 
   may(right: Right, topic?: string): boolean {
@@ -61,15 +61,15 @@ export class CallAudit {
   }
 
   noteChange(what: Omit<AuditEvent, "operation">, errorCode: number, mayBeRoutine = false): void {
-    const [{ visit, id }, operation] = [this.#session, this.#operation];
+    const [{ auth, id }, operation] = [this.#session, this.#operation];
     // It has created a topic on demand.
     if (operation === "Metadata") this.#rehearse("admin", what.log);
     if (refusals.has(errorCode)) this.#lacked = what;
-    else visit.note({ operation, ...what }, resultOf(errorCode), mayBeRoutine ? id : undefined);
+    else auth.note({ operation, ...what }, resultOf(errorCode), mayBeRoutine ? id : undefined);
   }
 
   #rehearse(right: Right, log: string | undefined): void {
-    this.#session.visit.rehearse(
+    this.#session.auth.rehearse(
       (pass) =>
         log === undefined ? pass.scopeOf(right).checkWhole() : pass.scopeOf(right).check(log),
       { operation: this.#operation, log },
@@ -79,7 +79,7 @@ export class CallAudit {
   /** A producer that wants no answers learns of a refusal by `close`. */
   noteAnswer(answer: unknown): void {
     if (this.#lacked === undefined || (answer !== "close" && !hasCode(answer, refusals))) return;
-    this.#session.visit.note({ operation: this.#operation, ...this.#lacked }, "permission-denied");
+    this.#session.auth.note({ operation: this.#operation, ...this.#lacked }, "permission-denied");
   }
 }
 

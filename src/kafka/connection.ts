@@ -132,14 +132,14 @@ export class Connection {
     });
     this.closed = new Promise((resolve) => {
       socket.once("close", () => {
-        session.visit.end();
+        session.auth.end();
         this.stop();
         while (this.#sending.length > 0) this.#sent();
         this.#flush();
         resolve();
       });
     });
-    session.visit.onRevoked = ({ message }) => {
+    session.auth.onRevoked = ({ message }) => {
       parts.onClose("revoked", message, host);
       this.stop();
     };
@@ -212,7 +212,7 @@ export class Connection {
       if (this.#session.isPutOff) {
         this.#parts.onClose("unready", this.#session.refusal, this.#host);
       } else if (this.#session.expects === "end") {
-        this.#session.visit.note({ operation: "SaslAuthenticate" }, "unauthenticated");
+        this.#session.auth.note({ operation: "SaslAuthenticate" }, "unauthenticated");
         this.#parts.onClose("unauthenticated", this.#session.refusal, this.#host);
       }
     } catch (error) {

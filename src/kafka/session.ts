@@ -55,14 +55,14 @@ export class Session {
   refusal = "The caller needs a known certificate, or a token with SASL PLAIN or OAUTHBEARER.";
   /** True if the connection ends because the token couldn't be checked. */
   isPutOff = false;
-  readonly visit: AuthContext;
+  readonly auth: AuthContext;
   readonly #caller: Caller;
   #scopes: Partial<Record<Right, LogScope | undefined>> = {};
   /** Who has signed in with a token. */
   #signedIn: string | undefined;
 
   constructor(guard: AuthServices, caller: Caller, host = "") {
-    this.visit = new AuthContext(guard, "kafka", () => host);
+    this.auth = new AuthContext(guard, "kafka", () => host);
     this.#caller = caller;
     const refusal = guard.access?.rules.refusalOf(caller);
     if (refusal !== undefined) {
@@ -70,8 +70,8 @@ export class Session {
       return;
     }
     // Without a token, this takes no time.
-    void this.visit.identify({ token: undefined, caller });
-    if (this.visit.pass.find("read") !== undefined) this.#admit();
+    void this.auth.identify({ token: undefined, caller });
+    if (this.auth.permissions.find("read") !== undefined) this.#admit();
   }
 
   get isKnown(): boolean {
@@ -85,7 +85,7 @@ export class Session {
 
   /** After this time, the caller must have signed in again. 0 stands for never. */
   lifetimeMs(nowMs: number): number {
-    const { signed } = this.visit.pass;
+    const { signed } = this.auth.permissions;
     if (signed === undefined) return 0;
     return Math.min(Math.max(Math.floor(signed.expiresMs - nowMs), lifetimeMsMin), lifetimeMsMax);
   }
@@ -96,8 +96,8 @@ export class Session {
    * after any failure of the exchange itself, even a close (ADR-0078).
    */
   async authenticate(message: Buffer): Promise<"accepted" | "refused"> {
-    await this.visit.identify({ token: this.#tokenIn(message.toString()), caller: this.#caller });
-    const { refusal, signed, name, isNarrowed } = this.visit.pass;
+    await this.auth.identify({ token: this.#tokenIn(message.toString()), caller: this.#caller });
+    const { refusal, signed, name, isNarrowed } = this.auth.permissions;
     if (refusal !== undefined) {
       this.#refuse(refusal.message);
       this.isPutOff = refusal.retryable;
@@ -141,8 +141,8 @@ export class Session {
   }
 
   #admit(): void {
-    for (const right of usedRights) this.#scopes[right] = this.visit.pass.find(right);
-    this.visit.watch({ rights: usedRights, takesRequests: true });
+    for (const right of usedRights) this.#scopes[right] = this.auth.permissions.find(right);
+    this.auth.watch({ rights: usedRights, takesRequests: true });
     this.expects = "request";
   }
 }

@@ -57,7 +57,7 @@ export class Autopilot {
     const { replica, intervalMs } = this.#parts;
     const { signal } = this.#stopping;
     const task = replica.background.task({ name: "changing the members automatically", signal });
-    void task.periodic({ intervalMs }, async () => this.#look());
+    void task.periodic({ intervalMs }, async () => this.#check());
   }
 
   stop(): void {
@@ -65,7 +65,7 @@ export class Autopilot {
   }
 
   /** @throws ProglogError if a change is refused. The next check decides again. */
-  async #look(): Promise<void> {
+  async #check(): Promise<void> {
     const { replica, rules, logger } = this.#parts;
     const status = replica.status();
     this.#noteTime(status);

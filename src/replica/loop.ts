@@ -100,7 +100,7 @@ export class ReplicaLoop {
   /** The number of snapshots that this process has installed. */
   snapshotCount = 0;
   readonly diskWatch: DiskWatch;
-  readonly diskPace: SlowDiskDetector;
+  readonly slowDisk: SlowDiskDetector;
   readonly clockWatch: ClockWatch;
   readonly leadWatch: LeaderHealth;
   /** Committed appends that wait for their write concern, which asks for more than a majority. */
@@ -169,7 +169,7 @@ export class ReplicaLoop {
         this.proposals.pendingBytes + Math.ceil(parts.logs.unwrittenBytes / copies),
       onFailed: this.#onFailed,
     });
-    this.diskPace = new SlowDiskDetector(parts.clock, parts.options.tickMs);
+    this.slowDisk = new SlowDiskDetector(parts.clock, parts.options.tickMs);
     this.rewriteRoom = new RewriteSpace({
       logs: parts.logs,
       segmentBytes: () => this.applier.machine.segmentBytes,
@@ -281,7 +281,7 @@ export class ReplicaLoop {
       diskProbe.tick(this.raft.isLeaderFailing);
       this.#outbox.tick();
       const isExcused = raftLog.isFull || this.installing.isBusy;
-      this.diskPace.tick(isExcused ? 0 : this.raft.unsyncedTicks, logs.isDiskBehind);
+      this.slowDisk.tick(isExcused ? 0 : this.raft.unsyncedTicks, logs.isDiskBehind);
       this.proposals.expire();
       this.changes.expire();
       this.copies.expire();
@@ -509,7 +509,7 @@ export class ReplicaLoop {
     this.#parts.logger.info({ role, term, leaderId, cause }, "raft-state");
     if (cause !== undefined) this.#parts.observer?.roleChanged(cause);
     this.leadWatch.stateChanged(cause);
-    if (cause === "disk-stalled") this.diskPace.noteSlow();
+    if (cause === "disk-stalled") this.slowDisk.noteSlow();
     if (this.#hadLeadership && role !== "leader") {
       const { electionTicks, tickMs } = this.#parts.options;
       this.proposals.leadershipLost(electionTicks * tickMs);

@@ -87,7 +87,7 @@ export class ReplicaDisk {
 
   /** How long ago this node's disk was last too slow; Infinity if it never was. */
   get slowAgoMs(): number {
-    return this.#loop.diskPace.slowAgoMs;
+    return this.#loop.slowDisk.slowAgoMs;
   }
 
   /** Deletes leftover snapshot files if this node has caught up, or needs the space to catch up. */

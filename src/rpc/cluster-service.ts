@@ -140,9 +140,9 @@ export function addClusterService(
 
 function backupHandler(backups: ClusterBackups, gate: CallGate): UntypedServiceImplementation {
   type Call = ServerWritableStream<BackupRequest, BackupResponse>;
-  const backup = gate.stream(async (call: Call, { signal, visit }) => {
-    visit.deed = { operation: "backup" };
-    await visit.audited(async () =>
+  const backup = gate.stream(async (call: Call, { signal, auth }) => {
+    auth.auditEvent = { operation: "backup" };
+    await auth.audited(async () =>
       backups.send(async (data) => {
         const written = new Promise<unknown>((resolve) => call.write({ data }, resolve));
         await unlessAborted(written, signal);

@@ -73,13 +73,13 @@ function served<N extends Name>(name: N, { gate, call, readers }: OperationsPart
     context: CallContext,
     beforeCold?: Context["beforeCold"],
   ): Promise<Buffer> => {
-    const { visit, scope, signal, span, isForwarded, isLocal } = context;
+    const { auth, scope, signal, span, isForwarded, isLocal } = context;
     const request = requireDecoded(tryDecode(decodeRequest, wire))(isLocal);
     // The first server has the call in its audit trail. Anybody can set the header alone.
-    const isRelayed = isForwarded && visit.pass.find("node") !== undefined;
+    const isRelayed = isForwarded && auth.permissions.find("node") !== undefined;
     const work = (): Promise<Out<N>> =>
       call(name, request, { scope, signal, span, isForwarded, readers, beforeCold });
-    const run = isRelayed ? work : (): Promise<Out<N>> => visit.run(name, request, work);
+    const run = isRelayed ? work : (): Promise<Out<N>> => auth.run(name, request, work);
     const appendBytes = operations[name].appendBytes?.(request) ?? 0;
     gate.enter(appendBytes, false);
     try {

@@ -116,7 +116,7 @@ export class CallsStream {
       throw invalid(`A stream may have at most ${sharedMax.calls} calls under way.`);
     const method = this.#parts.methods.get(item.method);
     const fits = this.#stopped === undefined && request.length <= sharedMax.requestBytes;
-    const auth = fits ? this.#context.visit.branch() : undefined;
+    const auth = fits ? this.#context.auth.branch() : undefined;
     if (method === undefined || auth === undefined) this.#answer(id, AnswerKind.DECLINED);
     else this.#start(item, method, auth);
   }
@@ -163,7 +163,7 @@ export class CallsStream {
       metadata,
       traceparent,
       controller,
-      visit: auth,
+      auth,
       scope,
       isForwarded,
       cut: cancel,

@@ -37,7 +37,7 @@ export class Access {
   /** The token that this node sends to other nodes. It stays the same until a restart. */
   readonly nodeToken: string | undefined;
   /** The auth contexts of the open calls and connections that `review` checks. */
-  readonly visits = new Set<{ review(): void }>();
+  readonly contexts = new Set<{ review(): void }>();
   /** The number of open streams or waiting calls of each owner of narrowed tokens. */
   readonly shares = new Map<string, number>();
   #rules: Rules;
@@ -59,7 +59,7 @@ export class Access {
     if (this.#rules.isEnforced && !rules.isEnforced) {
       throw invalid("sets enforce: false, which needs a restart");
     }
-    if (!rules.requiresTls && rules.holderOf(this.nodeToken)?.right !== "node") {
+    if (!rules.requiresTls && rules.grantOf(this.nodeToken)?.right !== "node") {
       throw invalid(
         "lacks the token that this server uses to authenticate to nodes. Changing that token " +
           "needs a restart",
@@ -77,28 +77,28 @@ export class Access {
 
   /** Ends the calls whose token has expired, or whose caller has lost permissions. */
   review(): void {
-    for (const context of this.visits) context.review();
+    for (const context of this.contexts) context.review();
   }
 
   /**
    * Resolves a caller's permissions. Returns a promise only if a JWT must be verified first. It
    * never throws or rejects.
    */
-  passOf(credentials: Credentials): Permissions | Promise<Permissions> {
+  permissionsOf(credentials: Credentials): Permissions | Promise<Permissions> {
     const { token, caller } = credentials;
     const [rules, verifier] = [this.#rules, this.#verifier];
     // Tokens in the file may have dots too.
     const isSigned =
       verifier !== undefined &&
       token?.includes(".") === true &&
-      rules.holderOf(token) === undefined &&
+      rules.grantOf(token) === undefined &&
       rules.refusalOf(caller) === undefined;
     if (!isSigned) return this.#applyRules({ ...credentials, signed: undefined });
     const signed =
       credentials.signed?.isCurrent() === true ? credentials.signed : verifier.verify(token);
     if (!(signed instanceof Promise)) return this.#applyRules({ ...credentials, signed });
     return signed.then(
-      async (verified) => this.passOf({ ...credentials, signed: verified }),
+      async (verified) => this.permissionsOf({ ...credentials, signed: verified }),
       (error: unknown) => this.#applyRules(credentials, ProglogError.from(error)),
     );
   }
@@ -107,9 +107,11 @@ export class Access {
   #applyRules(credentials: Credentials, refusal?: ProglogError): Permissions {
     const rules = this.#rules;
     const permissions =
-      refusal === undefined ? (rules.trial ?? rules).passOf(credentials) : new Permissions(refusal);
-    if (rules.trial === undefined) return permissions;
-    return rules.passOf({ ...credentials, signed: undefined, trial: permissions });
+      refusal === undefined
+        ? (rules.ifEnforced ?? rules).permissionsOf(credentials)
+        : new Permissions(refusal);
+    if (rules.ifEnforced === undefined) return permissions;
+    return rules.permissionsOf({ ...credentials, signed: undefined, ifEnforced: permissions });
   }
 
   /**

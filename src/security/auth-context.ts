@@ -45,7 +45,7 @@ const quotaDivisor = 10;
 
 export class AuthContext {
   /** The audit event for the current request, with the details that are known so far. */
-  deed: AuditEvent = { operation: "" };
+  auditEvent: AuditEvent = { operation: "" };
   /** Called once, when the context is revoked. */
   onRevoked: ((reason: ProglogError) => void) | undefined;
   readonly #services: AuthServices;
@@ -53,7 +53,7 @@ export class AuthContext {
   readonly #address: () => string;
   #permissions: Permissions;
   /** The credentials and rules from which the permissions were resolved. */
-  #basis: { readonly proof: Credentials; readonly rules: Rules } | undefined;
+  #basis: { readonly credentials: Credentials; readonly rules: Rules } | undefined;
   #requirements: Requirements | undefined;
   #revoked: ProglogError | undefined;
   #quotaKey: string | undefined;
@@ -70,7 +70,7 @@ export class AuthContext {
     this.#permissions = services.access === undefined ? allPermissions : noPermissions;
   }
 
-  get pass(): Permissions {
+  get permissions(): Permissions {
     return this.#permissions;
   }
 
@@ -80,23 +80,26 @@ export class AuthContext {
   }
 
   /** Authenticates the caller. @returns A promise if a JWT must be verified. It never rejects. */
-  identify(proof: Credentials): Promise<void> | undefined {
-    return this.#resolvePermissions(proof, (permissions) => (this.#permissions = permissions));
+  identify(credentials: Credentials): Promise<void> | undefined {
+    return this.#resolvePermissions(
+      credentials,
+      (permissions) => (this.#permissions = permissions),
+    );
   }
 
   #resolvePermissions(
-    proof: Credentials,
+    credentials: Credentials,
     onResolved: (permissions: Permissions) => void,
   ): Promise<void> | undefined {
     const { access } = this.#services;
     if (access === undefined) return undefined;
-    const basis = (this.#basis = { proof, rules: access.rules });
-    const found = access.passOf(proof);
+    const basis = (this.#basis = { credentials, rules: access.rules });
+    const found = access.permissionsOf(credentials);
     if (found instanceof Permissions) {
       onResolved(found);
       return undefined;
     }
-    access.visits.delete(this);
+    access.contexts.delete(this);
     return found.then((permissions) => {
       if (this.#basis !== basis) return;
       if (this.#requirements !== undefined) this.watch(this.#requirements);
@@ -112,7 +115,7 @@ export class AuthContext {
   branch(): AuthContext | undefined {
     this.review();
     // A context isn't watched while its token is being checked again.
-    const isKnown = this.#services.access?.visits.has(this) ?? true;
+    const isKnown = this.#services.access?.contexts.has(this) ?? true;
     if (!isKnown || this.#revoked !== undefined) return undefined;
     const context = new AuthContext(this.#services, this.#protocol, this.#address);
     context.#permissions = this.#permissions;
@@ -129,18 +132,21 @@ export class AuthContext {
   /** The logs for which the caller has this permission. @throws ProglogError if it lacks it. */
   scopeOf(needed: Right): LogScope {
     const scope = this.#permissions.scopeOf(needed);
-    if (this.#permissions.trial === undefined) return scope;
+    if (this.#permissions.ifEnforced === undefined) return scope;
     return scope.observed((log) =>
-      this.rehearse((permissions) => permissions.scopeOf(needed).check(log), { ...this.deed, log }),
+      this.rehearse((permissions) => permissions.scopeOf(needed).check(log), {
+        ...this.auditEvent,
+        log,
+      }),
     );
   }
 
   /** With `enforce: false`, audits the first check that would fail if the rules were enforced. */
-  rehearse(check: (permissions: Permissions) => void, event = this.deed): void {
-    const { trial } = this.#permissions;
-    if (trial === undefined || this.#hasUnenforcedRefusal) return;
+  rehearse(check: (permissions: Permissions) => void, event = this.auditEvent): void {
+    const { ifEnforced } = this.#permissions;
+    if (ifEnforced === undefined || this.#hasUnenforcedRefusal) return;
     try {
-      check(trial);
+      check(ifEnforced);
     } catch (error) {
       if (!(error instanceof ProglogError)) throw error;
       this.#hasUnenforcedRefusal = isRefusal(error.code);
@@ -151,7 +157,7 @@ export class AuthContext {
   /** From now on, revokes the context if these permissions shrink or its token expires. */
   watch(requirements: Requirements): void {
     this.#requirements = requirements;
-    if (!this.#hasEnded) this.#services.access?.visits.add(this);
+    if (!this.#hasEnded) this.#services.access?.contexts.add(this);
   }
 
   /** Resolves the permissions again if the rules or issuer keys changed, or the token expired. */
@@ -160,7 +166,7 @@ export class AuthContext {
     if (basis === undefined || requirements === undefined || this.#revoked !== undefined) return;
     const isValid = signed === undefined || (signed.isCurrent() && signed.untimely() === undefined);
     if (isValid && basis.rules === this.#services.access?.rules) return;
-    void this.#resolvePermissions({ ...basis.proof, signed }, (next) => {
+    void this.#resolvePermissions({ ...basis.credentials, signed }, (next) => {
       this.#revoked = revocationOf(requirements, { former: this.#permissions, next });
       this.#hasUnenforcedRefusal = false;
       if (this.#revoked === undefined) this.#permissions = next;
@@ -196,7 +202,7 @@ export class AuthContext {
     const { access } = this.#services;
     if (this.#hasEnded || access === undefined) return;
     this.#hasEnded = true;
-    access.visits.delete(this);
+    access.contexts.delete(this);
     if (this.#quotaKey === undefined) return;
     const count = (access.shares.get(this.#quotaKey) ?? 1) - 1;
     if (count === 0) access.shares.delete(this.#quotaKey);
@@ -205,14 +211,14 @@ export class AuthContext {
 
   /** Runs an operation, and records it in the audit trail if it belongs there. */
   run<N extends Name, T>(name: N, request: In<N>, work: () => Promise<T>): Promise<T> {
-    this.deed = auditEventOf(name, request);
+    this.auditEvent = auditEventOf(name, request);
     return isAudited(name, request) ? this.audited(work) : work();
   }
 
   /** Runs `work`, and records the current audit event with the result. */
   async audited<T>(work: () => Promise<T>): Promise<T> {
     // Read the address first, because a closed socket doesn't have one.
-    const [principal, event] = [this.#principal(), this.deed];
+    const [principal, event] = [this.#principal(), this.auditEvent];
     let result = "ok";
     try {
       return await work();
@@ -231,7 +237,8 @@ export class AuthContext {
   /** Audits an error that is sent to the caller, if it's a denial of access. */
   noteFailure(error: unknown): void {
     if (error === this.#auditedError) return;
-    if (error instanceof ProglogError && isRefusal(error.code)) this.note(this.deed, error.code);
+    if (error instanceof ProglogError && isRefusal(error.code))
+      this.note(this.auditEvent, error.code);
   }
 
   /** See `Audit.note`. */
@@ -240,7 +247,7 @@ export class AuthContext {
   }
 
   #principal(): Principal {
-    const caller = this.#permissions.trial?.name ?? this.#permissions.name;
+    const caller = this.#permissions.ifEnforced?.name ?? this.#permissions.name;
     return { caller, address: this.#address(), protocol: this.#protocol };
   }
 }

@@ -50,7 +50,7 @@ export interface Credentials {
   readonly signed?: SignedToken | undefined;
   /** The log that the call reads, if the call enforces `Permissions.keys`. */
   readonly keyedLog?: string | undefined;
-  readonly trial?: Permissions | undefined;
+  readonly ifEnforced?: Permissions | undefined;
 }
 
 const may: Readonly<Record<Right, string>> = {
@@ -69,17 +69,17 @@ export class Permissions {
   /** The keys that the caller may read in the call's `keyedLog`. */
   readonly keys: KeyScope;
   /** With `enforce: false`, the permissions that enforced rules would give. Only for auditing. */
-  readonly trial: Permissions | undefined;
+  readonly ifEnforced: Permissions | undefined;
   readonly #isByKey: boolean;
   /** The highest permission comes first. */
   readonly #grants: readonly Grant[];
 
   constructor(
     found: readonly Grant[] | ProglogError,
-    { signed, keyedLog, trial }: Partial<Credentials> = {},
+    { signed, keyedLog, ifEnforced }: Partial<Credentials> = {},
   ) {
     this.signed = signed;
-    this.trial = trial;
+    this.ifEnforced = ifEnforced;
     this.refusal = found instanceof ProglogError ? found : undefined;
     this.#grants =
       found instanceof ProglogError

@@ -39,7 +39,7 @@ export class Rules {
    */
   readonly isEnforced: boolean;
   /** With `enforce: false`, the rules as they would be without it. */
-  readonly trial: Rules | undefined;
+  readonly ifEnforced: Rules | undefined;
   /** The same for files with the same content, whatever their layout. */
   readonly digest: string;
   /**
@@ -65,7 +65,8 @@ export class Rules {
     const { enforce, entries, issuers } = readContent(content);
     this.requiresTls = requiresTls;
     this.isEnforced = enforce;
-    if (!enforce && isFields(content)) this.trial = new Rules({ ...content, enforce: true }, this);
+    if (!enforce && isFields(content))
+      this.ifEnforced = new Rules({ ...content, enforce: true }, this);
     this.issuers = issuers;
     this.digest = hashOf(JSON.stringify([enforce, entries, issuers]));
     this.#byIssuer = entries.filter((entry) => entry.issuer !== undefined);
@@ -84,12 +85,11 @@ export class Rules {
     }
   }
 
-  passOf(credentials: Credentials): Permissions {
+  permissionsOf(credentials: Credentials): Permissions {
     const { token, caller, signed } = credentials;
     const refusal = this.refusalOf(caller) ?? signed?.untimely();
     if (refusal !== undefined) return new Permissions(refusal, credentials);
-    const own =
-      signed === undefined ? [this.holderOf(token) ?? []].flat() : this.#grantsFor(signed);
+    const own = signed === undefined ? [this.grantOf(token) ?? []].flat() : this.#grantsFor(signed);
     const isNarrowed = this.isEnforced && (signed?.narrowing !== undefined || areKeyScoped(own));
     const grants = [
       ...own,
@@ -116,7 +116,7 @@ export class Rules {
   }
 
   /** The grant of a token that is listed in the access file. */
-  holderOf(token: string | undefined): Grant | undefined {
+  grantOf(token: string | undefined): Grant | undefined {
     const grant = token === undefined ? undefined : this.#byToken.get(hashOf(token));
     // With TLS, only a certificate proves that the caller is a node. A stolen token isn't enough.
     return grant?.right === "node" && this.requiresTls ? { ...grant, right: "admin" } : grant;

@@ -44,7 +44,7 @@ interface UnverifiedToken {
 /** What one issuer's keys say about a token. `doubt`: the server may lack the token's key. */
 interface Verdict extends Issuer {
   readonly check: Check | undefined;
-  readonly flaw: TokenProblem | "doubt" | undefined;
+  readonly problem: TokenProblem | "doubt" | undefined;
 }
 
 export class SignedTokens implements Verifier {
@@ -122,15 +122,15 @@ export class SignedTokens implements Verifier {
       if (isSettled(issuer)) continue;
       const verdict = await this.#verifyWithIssuer({ token, id, claims }, issuer);
       verdicts.push(verdict);
-      if (verdict.flaw === undefined) signers.push(issuer.entry);
+      if (verdict.problem === undefined) signers.push(issuer.entry);
     }
     const isCurrent = (): boolean =>
       all === this.#issuers && verdicts.every(({ keys, check }) => keys.check === check);
     // With the permissions of only some audiences, the caller would get a final
     // `permission-denied`.
-    const doubt = verdicts.find((one) => one.flaw === "doubt" && !isSettled(one));
+    const doubt = verdicts.find((one) => one.problem === "doubt" && !isSettled(one));
     if (doubt === undefined && signers.length > 0) return this.#signed(claims, signers, isCurrent);
-    const { flaw: problem } = doubt ?? verdicts.at(-1) ?? {};
+    const { problem } = doubt ?? verdicts.at(-1) ?? {};
     if (typeof problem === "object") throw refused(problem.text);
     // A refusal would end the caller's consumers, although its token may be valid.
     const detail = "This server doesn't have the current keys of the token's issuer. Try again.";
@@ -144,17 +144,16 @@ export class SignedTokens implements Verifier {
     const { keys, entry } = issuer;
     let { check } = keys;
     let problem = await this.#check(token, check);
-    if (check !== undefined && problem?.mayBeNewKey !== true)
-      return { ...issuer, check, flaw: problem };
+    if (check !== undefined && problem?.mayBeNewKey !== true) return { ...issuer, check, problem };
     // New keys can't help an expired token, and only a refusal makes a client renew it.
     if (Number(claims["exp"]) * 1000 + toleranceMs <= this.#parts.clock.wallNow()) {
-      return { ...issuer, check, flaw: problem ?? { text: "has expired" } };
+      return { ...issuer, check, problem: problem ?? { text: "has expired" } };
     }
     const isWithdrawn = this.#cache.get(id)?.issuers.includes(entry.name) === true;
     const isCertain = (await keys.askFor(id)) || isWithdrawn;
     if (check !== keys.check) problem = await this.#check(token, (check = keys.check));
     const isInDoubt = check === undefined || (problem?.isKeyUnknown === true && !isCertain);
-    return { ...issuer, check, flaw: isInDoubt ? "doubt" : problem };
+    return { ...issuer, check, problem: isInDoubt ? "doubt" : problem };
   }
 
   async #check(token: string, check: Check | undefined): Promise<TokenProblem | undefined> {

@@ -123,9 +123,7 @@ export class Tickets {
     const first = tickets.answers.get(key) as Promise<Out<N>> | undefined;
     if (first !== undefined) return first;
     const queue = accept(tickets, { subject, change }, numberOf(tickets, ticket));
-    const answer = enqueue(queue, change, async () =>
-      this.#make({ book: tickets, line: queue, signal }, run),
-    );
+    const answer = enqueue(queue, change, async () => this.#make({ tickets, queue, signal }, run));
     if (given !== undefined) remember(tickets, key, answer);
     return answer;
   }
@@ -133,10 +131,10 @@ export class Tickets {
   /** Runs a change that has reached the front of its queue. */
   async #make<T>(
     {
-      book: tickets,
-      line: queue,
+      tickets,
+      queue,
       signal,
-    }: { book: TermTickets; line: ChangeQueue; signal: AbortSignal | undefined },
+    }: { tickets: TermTickets; queue: ChangeQueue; signal: AbortSignal | undefined },
     run: () => Promise<T>,
   ): Promise<T> {
     const replica = this.#replica;

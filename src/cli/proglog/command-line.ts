@@ -60,18 +60,18 @@ interface Chosen {
 /** Runs the command that the arguments name, and resolves with the exit code of the process. */
 export async function runProglog(
   args: readonly string[],
-  surroundings: ProglogContext,
+  context: ProglogContext,
 ): Promise<number> {
   let chosen: Chosen | undefined;
   let help = "proglog --help";
   try {
-    chosen = await decide(args, surroundings, (name) => (help = `proglog ${name} --help`));
+    chosen = await decide(args, context, (name) => (help = `proglog ${name} --help`));
   } catch (error) {
-    surroundings.complain(`${errorLineOf(error)} See ${help}.`);
+    context.complain(`${errorLineOf(error)} See ${help}.`);
     return exitCodes.usage;
   }
   // yargs has printed help, the version or completions.
-  return chosen === undefined ? exitCodes.done : runChosen(chosen, surroundings);
+  return chosen === undefined ? exitCodes.done : runChosen(chosen, context);
 }
 
 /**
@@ -237,24 +237,21 @@ function addCommand(
   parser.command(words, summary, begin, choose);
 }
 
-async function runChosen(
-  { run, connection }: Chosen,
-  surroundings: ProglogContext,
-): Promise<number> {
+async function runChosen({ run, connection }: Chosen, context: ProglogContext): Promise<number> {
   const { servers, secrets, discovery, timeoutMs, logName } = connection;
-  const { clock, complain, stdout } = surroundings;
-  const { TRACEPARENT: traceparent, TRACESTATE: tracestate } = surroundings.env;
-  const stop = surroundings.listenForStop();
+  const { clock, complain, stdout } = context;
+  const { TRACEPARENT: traceparent, TRACESTATE: tracestate } = context.env;
+  const stop = context.listenForStop();
   const stopping = new AbortController();
   const output = new Output(stdout, clock);
   void stop.asked.then((name) => {
     stopping.abort(new Error(`stopped by ${name}`));
     output.stop();
   });
-  void stop.forced.then(() => surroundings.exit(exitCodes.interrupted));
+  void stop.forced.then(() => context.exit(exitCodes.interrupted));
   let client: Client | undefined;
   try {
-    client = await surroundings.connect({
+    client = await context.connect({
       servers,
       ...secrets,
       discovery,
@@ -277,7 +274,7 @@ async function runChosen(
       output,
       clock,
       timeoutMs,
-      surroundings,
+      context,
       stopping: stopping.signal,
     };
     const code = await run(session);

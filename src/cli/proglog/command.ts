@@ -30,7 +30,7 @@ export interface Session {
   readonly timeoutMs: number;
   /** Aborts at the first signal. */
   readonly stopping: AbortSignal;
-  readonly surroundings: ProglogContext;
+  readonly context: ProglogContext;
 }
 
 /** Runs a command and resolves with its exit code. @throws ProglogError if it fails. */

@@ -91,7 +91,7 @@ function actionOf(split: SplitArguments): Action {
 
 function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
   return async (session) => {
-    const { client, logName, timeoutMs, stopping: signal, output, surroundings } = session;
+    const { client, logName, timeoutMs, stopping: signal, output, context } = session;
     const limits = { timeoutMs, signal };
     const log = client.log(logName);
     if (action.type === "list") {
@@ -99,7 +99,7 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       const lines = isJsonPrinted ? [JSON.stringify(cursors)] : cursorLines(cursors, action.isAll);
       for (const line of lines) await output.line(escapeLine(line));
       if (action.isAll && !isJsonPrinted && cursors.some(({ group }) => group !== undefined)) {
-        surroundings.complain(`A Kafka group has a cursor in each partition. ${groupsAdvice}`);
+        context.complain(`A Kafka group has a cursor in each partition. ${groupsAdvice}`);
       }
     } else if (action.type === "set") {
       const { name, offset, reset } = action;
@@ -111,9 +111,9 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       const json = JSON.stringify(isNew ? { ...cursor, created: true } : cursor);
       await output.line(isJsonPrinted ? json : text);
       if (cursor.offset > offset) {
-        surroundings.complain(`Nothing changed: add --reset to move ${name} backwards.`);
+        context.complain(`Nothing changed: add --reset to move ${name} backwards.`);
       } else if (!reset && before?.offset === offset) {
-        surroundings.complain(`Nothing changed: ${name} was already there.`);
+        context.complain(`Nothing changed: ${name} was already there.`);
       }
     } else {
       await log.deleteCursor(action.name, limits);

@@ -47,7 +47,7 @@ export async function showHistory(asked: JobQuery, session: Session, print: Prin
   const events = await historyOf(asked, offset, session);
   await print(JSON.stringify(events), events.length === 0 ? [] : historyLines(events));
   if (events.length === 0)
-    session.surroundings.complain(`The log ${queue.events} has no events of job ${offset}.`);
+    session.context.complain(`The log ${queue.events} has no events of job ${offset}.`);
 }
 
 async function statusOf(
@@ -86,7 +86,7 @@ async function resultOf(
   offset: number,
   session: Session,
 ): Promise<ConsumedRecord | undefined> {
-  const { client, timeoutMs, stopping: signal, surroundings } = session;
+  const { client, timeoutMs, stopping: signal, context } = session;
   try {
     const last = (await historyOf(asked, offset, session)).at(-1);
     if (last?.result === undefined) return undefined;
@@ -97,7 +97,7 @@ async function resultOf(
     throw new ProglogError("unknown-log", "It was probably deleted with its log.");
   } catch (error) {
     if (!(error instanceof ProglogError)) throw error;
-    surroundings.complain(`Can't show the job's result. ${error.message}`);
+    context.complain(`Can't show the job's result. ${error.message}`);
     return undefined;
   }
 }

@@ -157,14 +157,14 @@ function settingsOf(split: SplitArguments): LogSettings {
 
 function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
   return async (session) => {
-    const { client, timeoutMs, stopping: signal, output, surroundings } = session;
+    const { client, timeoutMs, stopping: signal, output, context } = session;
     const limits = { timeoutMs, signal };
     if (action.type === "list") {
       const logs = await client.logs({ ...limits, prefix: action.prefix });
       const lines = isJsonPrinted ? [JSON.stringify(logs)] : logLines(logs);
       for (const line of lines) await output.line(line);
       if (!isJsonPrinted && logs.some(isPartition)) {
-        surroundings.complain("Some logs are partitions. For whole topics, run proglog topics.");
+        context.complain("Some logs are partitions. For whole topics, run proglog topics.");
       }
     } else if (action.type === "show") {
       const log = named(await client.logs({ ...limits, prefix: action.name }), action.name);
@@ -181,11 +181,11 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       const { log, what, partitions = 1 } = await change(action, client, limits);
       await output.line(isJsonPrinted ? JSON.stringify(log) : `${what} ${log.name} (${log.id})`);
       if (partitions > 1 && what !== "kept") {
-        surroundings.complain(`This covers all ${partitions} partitions of the topic ${log.name}.`);
+        context.complain(`This covers all ${partitions} partitions of the topic ${log.name}.`);
       }
       if (what === "kept") {
         const why = action.type === "create" ? "exists" : "has these settings";
-        surroundings.complain(`Nothing changed: the log ${log.name} already ${why}.`);
+        context.complain(`Nothing changed: the log ${log.name} already ${why}.`);
       }
     }
     return exitCodes.done;
@@ -207,15 +207,12 @@ function coveredBy(logs: readonly LogDescription[], name: string): LogDescriptio
 
 /** A pass may take hours. So `--timeout` limits each answer of the cluster, not the whole wait. */
 async function compact(name: string, isJsonPrinted: boolean, session: Session): Promise<void> {
-  const { client, timeoutMs, stopping: signal, output, surroundings } = session;
+  const { client, timeoutMs, stopping: signal, output, context } = session;
   const logs = await client.logs({ timeoutMs, signal, prefix: name });
   const log = named(logs, name);
   const covered = coveredBy(logs, name);
   let share: number | undefined;
-  const progress = new Progress(
-    surroundings,
-    () => `${Math.floor((share ?? 0) * 100)} % compacted`,
-  );
+  const progress = new Progress(context, () => `${Math.floor((share ?? 0) * 100)} % compacted`);
   progress.start();
   const wait = {
     what: `the leader to compact ${name}`,
@@ -226,13 +223,13 @@ async function compact(name: string, isJsonPrinted: boolean, session: Session): 
   const work = client.log(name).compact({ signal, onProgress: (told) => (share = told.progress) });
   const pass = await waitingFor(session, wait, work).finally(() => {
     progress.stop();
-    if (signal.aborted && share !== undefined) surroundings.complain("The compaction continues.");
+    if (signal.aborted && share !== undefined) context.complain("The compaction continues.");
   });
   const before = covered.reduce((sum, { bytes }) => sum + bytes, 0);
   const line = `compacted ${name} (${log.id}) from ${before} to ${pass.bytes} bytes`;
   await output.line(isJsonPrinted ? JSON.stringify(pass) : line);
   if (covered.length === 1) return;
-  surroundings.complain(`This covers all ${covered.length} partitions of the topic ${name}.`);
+  context.complain(`This covers all ${covered.length} partitions of the topic ${name}.`);
 }
 
 /** @returns The log, what was done with it, and the number of partitions of its topic. */

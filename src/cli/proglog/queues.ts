@@ -113,7 +113,7 @@ export const queuesCommand: ProglogCommand = {
           await session.output.line(escapeLine(line));
         }
       };
-      const hasLog = plan.hasLog || (session.surroundings.env["PROGLOG_LOG"] ?? "") !== "";
+      const hasLog = plan.hasLog || (session.context.env["PROGLOG_LOG"] ?? "") !== "";
       if (plan.action === "list" && (plan.isAll || !hasLog)) {
         await listAll(plan, session, print);
       } else {
@@ -237,7 +237,7 @@ async function printQueues(queues: readonly QueueStatus[], print: Print): Promis
 }
 
 async function run(plan: Plan, session: Session, print: Print): Promise<void> {
-  const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
+  const { client, logName, timeoutMs, stopping: signal, context } = session;
   const { action, name, settings, from } = plan;
   const limits = { timeoutMs, signal };
   const log = client.log(logName);
@@ -268,27 +268,27 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
     const other = queues.find(({ done, dead }) => done + dead > 0);
     if (other !== undefined && from === undefined && after.waiting > 0) {
       const remedy = "To skip them, delete the new queue and create it with --from latest.";
-      surroundings.complain(`${name} repeats the jobs that ${other.name} has run. ${remedy}`);
+      context.complain(`${name} repeats the jobs that ${other.name} has run. ${remedy}`);
     }
     const json = JSON.stringify({ ...after, created: true });
     return print(json, [`created ${name}`, ...statusLines(after)]);
   }
   await print(JSON.stringify(after), statusLines(after));
-  if (from !== undefined) surroundings.complain(`--from is ignored, because ${name} exists.`);
+  if (from !== undefined) context.complain(`--from is ignored, because ${name} exists.`);
   const old = { ...newerQueueDefaults, ...before };
   if (
     Object.entries(wanted).every(
       ([setting, value]) => (Reflect.get(old, setting) ?? null) === value,
     )
   ) {
-    surroundings.complain(`Nothing changed: ${name} already has these settings.`);
+    context.complain(`Nothing changed: ${name} already has these settings.`);
   }
 }
 
 async function listFinished(
   { before, limit = 100 }: Plan,
   queue: Queue,
-  { timeoutMs, stopping: signal, output, surroundings }: Session,
+  { timeoutMs, stopping: signal, output, context }: Session,
   print: Print,
 ): Promise<void> {
   let count = 0;
@@ -297,13 +297,13 @@ async function listFinished(
     count += 1;
     await print(jobJson(job), [finishedLine(job)]);
   }
-  if (count === 0) surroundings.complain("There are no such finished jobs.");
+  if (count === 0) context.complain("There are no such finished jobs.");
 }
 
 async function runOnJobs(
   { action, selection, state, limit }: Plan,
   queue: Queue,
-  { timeoutMs, stopping: signal, output, surroundings }: Session,
+  { timeoutMs, stopping: signal, output, context }: Session,
   print: Print,
 ): Promise<void> {
   const filter = { ...selection, timeoutMs, signal };
@@ -317,7 +317,7 @@ async function runOnJobs(
     await print(JSON.stringify({ count }), [what]);
     const other = action === "drop" ? "other jobs, add --state" : "delayed jobs, add --delayed";
     const hint = state === "dead" && !("error" in selection) ? ` For ${other}.` : "";
-    if (count === 0) surroundings.complain(`Nothing changed: no ${noun} matches.${hint}`);
+    if (count === 0) context.complain(`Nothing changed: no ${noun} matches.${hint}`);
     return;
   }
   let count = 0;
@@ -326,5 +326,5 @@ async function runOnJobs(
     count += 1;
     await print(jobJson(job), [jobLine(job, state)]);
   }
-  if (count === 0) surroundings.complain(`There are no such ${state} jobs.`);
+  if (count === 0) context.complain(`There are no such ${state} jobs.`);
 }

@@ -162,8 +162,8 @@ async function list(
   limit: number | undefined,
   session: Session,
 ): ReturnType<Step> {
-  const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
-  const hasLog = "log" in split || (surroundings.env["PROGLOG_LOG"] ?? "") !== "";
+  const { client, logName, timeoutMs, stopping: signal, context } = session;
+  const hasLog = "log" in split || (context.env["PROGLOG_LOG"] ?? "") !== "";
   const all =
     hasLog && !isOn(split, "all")
       ? await client.log(logName).schedules({ timeoutMs, signal })

@@ -35,7 +35,7 @@ async function watch(session: Session, wait: Wait, signal: AbortSignal): Promise
     if (told.has(subject) || signal.aborted) return;
     told.add(subject);
     wait.progress?.hide();
-    session.surroundings.complain(escapeLine(line));
+    session.context.complain(escapeLine(line));
   };
   for (let furthest = 0; ;) {
     await sleep(session.clock, lookMs, signal);

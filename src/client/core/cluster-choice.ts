@@ -26,7 +26,7 @@ export interface ChoiceParts<Answer extends Ballot> {
   /** The state to resume from, taken from an earlier instance. */
   readonly standing?: KnownCluster | undefined;
   /** Called whenever a foreign cluster answers at an address from `told`. */
-  readonly onStranger?: (ballot: CastBallot) => void;
+  readonly onForeignCluster?: (ballot: CastBallot) => void;
   /** Asks a server until the signal aborts. Undefined or an error means that it abstains. */
   readonly ask: (server: string, signal: AbortSignal) => Promise<Answer | undefined>;
   /** Called whenever the client switches to another cluster. */
@@ -370,7 +370,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const isFirm = verdictOf(ours, this.standing).lead > abstainedCount;
     this.#isClear = this.#id === null || (isFirm && ours.length === answers.length);
     const foreign = answers.find(({ isNamed, clusterId }) => !isNamed && clusterId !== this.#id);
-    if (foreign !== undefined) this.#parts.onStranger?.(foreign);
+    if (foreign !== undefined) this.#parts.onForeignCluster?.(foreign);
   }
 }
 

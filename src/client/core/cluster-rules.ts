@@ -83,8 +83,9 @@ export function verdictOf(
   if (first === own && lead > 0) return { winner: own.id, lead };
   const isReplaced = own !== undefined && !candidates.includes(own);
   for (const former of candidates) {
-    const heir = successorsOf(former).find(({ hasLeader }) => hasLeader);
-    if (heir !== undefined) return { refusal: twoLeadersError({ former, heir }), lead, isReplaced };
+    const successor = successorsOf(former).find(({ hasLeader }) => hasLeader);
+    if (successor !== undefined)
+      return { refusal: twoLeadersError({ former, successor }), lead, isReplaced };
   }
   return {
     ...(lead > 0 ? { winner: first.id } : { refusal: tieError(candidates) }),
@@ -115,8 +116,11 @@ function tieError(candidates: readonly ClusterVotes[]): ProglogError {
   return new ProglogError("unavailable", `${what}: ${clusters}. Stop the nodes of the wrong one.`);
 }
 
-function twoLeadersError({ former, heir }: Record<"former" | "heir", ClusterVotes>): ProglogError {
-  const what = `Cluster ${heir.text} was recovered from cluster ${former.text}`;
+function twoLeadersError({
+  former,
+  successor,
+}: Record<"former" | "successor", ClusterVotes>): ProglogError {
+  const what = `Cluster ${successor.text} was recovered from cluster ${former.text}`;
   const detail = `${what}, but both have a leader. Stop the nodes of the wrong one.`;
   return new ProglogError("unavailable", detail);
 }

@@ -63,7 +63,7 @@ interface ProbeResult {
 }
 
 interface Round {
-  readonly sight: Promise<ProbeResult>;
+  readonly result: Promise<ProbeResult>;
   /** Aborts when no request waits for the result any more. */
   readonly unwanted: AbortController;
   /** Number of requests that wait for the result. */
@@ -183,7 +183,7 @@ export class LivenessProbe {
       clock.now() - (this.#seen.get(server)?.spareMs ?? -Infinity) < hedges.trustMs;
     const isDue = (): boolean => hasSpare() && (count === 0 || this.hasHangingNode(server));
     const check = async (pauseMs: number): Promise<void> => {
-      if (!isDue()) await (round = this.#join(server)).sight;
+      if (!isDue()) await (round = this.#join(server)).result;
       round = undefined;
       if (isOver) return;
       // Later copies are sent in pairs, because among hundreds of reads, one may hit the hanging
@@ -225,7 +225,7 @@ export class LivenessProbe {
     let round: Round | undefined;
     const check = async (): Promise<void> => {
       round = this.#join(server);
-      const { isSilent, hasSpare, term } = await round.sight;
+      const { isSilent, hasSpare, term } = await round.result;
       if (isOver) return;
       round = undefined;
       sentIn ??= term;
@@ -264,10 +264,10 @@ export class LivenessProbe {
       return known;
     }
     const unwanted = new AbortController();
-    const sight = this.#runRound(server, unwanted.signal).finally(() => {
+    const result = this.#runRound(server, unwanted.signal).finally(() => {
       round.untilMs = clock.now() + overdueMs / 2;
     });
-    const round: Round = { sight, unwanted, waitingCount: 1, untilMs: Infinity };
+    const round: Round = { result, unwanted, waitingCount: 1, untilMs: Infinity };
     this.#rounds.set(server, round);
     return round;
   }

@@ -37,8 +37,8 @@ export class HttpCall extends AppendCall {
 export type HttpBatch = Batch<HttpCall>;
 
 /** The fields of a batch besides its records, alone or as a part of a series. */
-export function fieldsOf({ terms, identity, step }: HttpBatch): HttpBatch["identity"] {
-  const { expectedOffset, ifUnchanged: keys, w } = terms;
+export function fieldsOf({ options, identity, step }: HttpBatch): HttpBatch["identity"] {
+  const { expectedOffset, ifUnchanged: keys, w } = options;
   const ifUnchanged = keys && Object.fromEntries(keys.map((one) => [one.key, one.lastOffset]));
   const given = { expectedOffset, ifUnchanged, unique: keys?.[0]?.unique, w };
   return { ...given, ...identity, ...fieldOf(step) };
@@ -109,8 +109,8 @@ export function requestOf(
   const { idempotencyKey, since, ...given } = fieldsOf(batch);
   const records = batch.calls.flatMap((call) => call.records);
   const { isOld } = sent;
-  const timeoutMs = batch.terms.w === undefined ? undefined : sent.timeoutMs;
-  const terms = { ...given, since: isOld ? undefined : since, timeoutMs };
+  const timeoutMs = batch.options.w === undefined ? undefined : sent.timeoutMs;
+  const requestFields = { ...given, since: isOld ? undefined : since, timeoutMs };
   const own: Record<string, string> = {};
   // A header carries bytes, which a node reads as UTF-8.
   if (idempotencyKey !== undefined) {
@@ -119,11 +119,11 @@ export function requestOf(
   const [first] = records;
   if (records.length > 1 || !(first?.value instanceof Uint8Array)) {
     const headers = { "content-type": "application/json", ...own };
-    const body = jsonBodyOf(records, terms, isOld);
+    const body = jsonBodyOf(records, requestFields, isOld);
     return checkSize({ path: dataPath(log), init: { method: "POST", headers, body } });
   }
   const query = new URLSearchParams();
-  for (const [name, value] of Object.entries({ ...terms, key: first.key })) {
+  for (const [name, value] of Object.entries({ ...requestFields, key: first.key })) {
     if (value === undefined) continue;
     query.set(name, typeof value === "string" ? value : JSON.stringify(value));
   }
@@ -135,7 +135,11 @@ export function requestOf(
   return checkSize({ path: dataPath(log, query.toString()), init });
 }
 
-export function jsonBodyOf(records: readonly RecordInput[], terms: object, isOld: boolean): string {
+export function jsonBodyOf(
+  records: readonly RecordInput[],
+  requestFields: object,
+  isOld: boolean,
+): string {
   const values = records.map(({ value }) => value);
   const texts = values.map(textOf);
   // Without this field, the server would store `json("42")` as the text 42.
@@ -151,7 +155,7 @@ export function jsonBodyOf(records: readonly RecordInput[], terms: object, isOld
   const message =
     texts.length === 1 ? `"message":${texts[0] ?? ""}` : `"messages":[${texts.join(",")}]`;
   // Insert the JSON text unchanged. Parsing it would round large numbers.
-  const rest = JSON.stringify({ ...(isAlike ? first : { each }), ...terms, json }).slice(1);
+  const rest = JSON.stringify({ ...(isAlike ? first : { each }), ...requestFields, json }).slice(1);
   return `{${message}${rest === "}" ? "" : ","}${rest}`;
 }
 

@@ -60,7 +60,7 @@ export class ClusterGuard {
     const { choice } = this;
     const { id } = choice;
     // Servers before release 0.5.0 ignore the header.
-    if (choice.isOutvoted(server)) throw strangerError(server, "not_applied");
+    if (choice.isOutvoted(server)) throw foreignError(server, "not_applied");
     const isWrite = (init.method ?? "GET") !== "GET";
     const isNamed = isWrite && id !== null && !this.#hiding.has(server);
     const sent = isNamed ? { ...init, headers: { ...init.headers, [idHeader]: id } } : init;
@@ -83,8 +83,8 @@ export class ClusterGuard {
       if (problem !== undefined) throw problem;
       return response;
     }
-    if (!isWrite) throw strangerError(server, null);
-    throw strangerError(server, problem?.outcome === "not_applied" ? "not_applied" : "unknown");
+    if (!isWrite) throw foreignError(server, null);
+    throw foreignError(server, problem?.outcome === "not_applied" ? "not_applied" : "unknown");
   }
 
   #idIn(server: string, { headers, type }: Response): string | null {
@@ -129,7 +129,7 @@ function isId(id: unknown): id is string {
   return typeof id === "string" && /^[\w-]{1,64}$/.test(id);
 }
 
-function strangerError(server: string, outcome: Outcome | null): ProglogError {
+function foreignError(server: string, outcome: Outcome | null): ProglogError {
   const detail = `${withoutUrlSecrets(server)} belongs to another cluster.`;
   return new ProglogError("unavailable", detail, { outcome });
 }

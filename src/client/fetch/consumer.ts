@@ -197,7 +197,7 @@ export class HttpConsumer {
         limit.failed(error);
       } finally {
         stream.cancel();
-        if (!this.#range.follow) servers.readTimes.note(stream.server, this.#longestWaitMs);
+        if (!this.#range.follow) servers.latencies.note(stream.server, this.#longestWaitMs);
       }
       if (better !== undefined) {
         this.#left += 1;
@@ -359,7 +359,7 @@ export class HttpConsumer {
       for (;;) {
         await sleep(clock, this.#patienceMs, over.signal);
         const { server } = stream;
-        const others = [...servers.othersThan(server), ...servers.lookout.turnsAt(server)];
+        const others = [...servers.othersThan(server), ...servers.liveness.turnsAt(server)];
         const better = await this.#holders.find(others, this.#next, over.signal, server);
         if (better !== undefined) return better;
         await this.#resumption.tryCheck(this.#markReader(stream.server, over.signal));

@@ -57,7 +57,7 @@ const avoidMs = 5000;
 export class HttpServers {
   readonly cluster: ClusterGuard;
   readonly traceparent: TraceSource;
-  readonly readTimes: ReadLatencies;
+  readonly latencies: ReadLatencies;
   readonly position: KnownPosition;
   readonly features: Features;
   readonly #urls: readonly string[];
@@ -68,7 +68,7 @@ export class HttpServers {
   readonly #unanswering = new Set<string>();
   /** The requests whose answers haven't begun, each with the time from which it's overdue. */
   readonly #open = new Set<{ readonly server: string; readonly dueMs: number }>();
-  readonly lookout: LivenessProbe;
+  readonly liveness: LivenessProbe;
   #at = 0;
 
   constructor({ urls, fetch: send, clock, traceparent, warn }: HttpServersParts) {
@@ -92,8 +92,8 @@ export class HttpServers {
     this.traceparent = traceparent;
     this.#clock = clock;
     this.features = new Features(clock);
-    this.readTimes = new ReadLatencies(clock);
-    this.lookout = new LivenessProbe({
+    this.latencies = new ReadLatencies(clock);
+    this.liveness = new LivenessProbe({
       clock,
       ask: async (server, signal) => sendProbe(fetch, server, signal),
       isShared: (server) => this.cluster.choice.isShared(server),
@@ -129,7 +129,7 @@ export class HttpServers {
 
   /** Like `untried`, for a read of records. */
   readTarget(failed: Set<string>): string {
-    return this.readTimes.firstUnlessSlow(this.#allUntried(failed)) ?? this.current;
+    return this.latencies.firstUnlessSlow(this.#allUntried(failed)) ?? this.current;
   }
 
   /** True if no server of the cluster is left to try, not even one that is avoided. */
@@ -150,7 +150,7 @@ export class HttpServers {
     if (choices.every((server) => failed.has(server))) failed.clear();
     const untried = choices.filter((server) => !failed.has(server));
     if (untried.length === 1) return untried;
-    const reachable = untried.filter((server) => !this.lookout.isOutOfReach(server));
+    const reachable = untried.filter((server) => !this.liveness.isOutOfReach(server));
     return reachable.length > 0 ? reachable : untried;
   }
 
@@ -181,7 +181,7 @@ export class HttpServers {
    */
   failed(server: string, failed?: Set<string>): void {
     failed?.add(server);
-    this.readTimes.failed(server);
+    this.latencies.failed(server);
     const [next] = this.#successorsOf(server);
     if (next !== undefined) this.leave(server, next);
   }
@@ -216,7 +216,7 @@ export class HttpServers {
     const call = linkedAbort(signal, late.signal);
     const giveUp = (): void => {
       this.#unanswering.add(server);
-      this.lookout.lose(server);
+      this.liveness.lose(server);
       this.cluster.lastError = silent(server);
       late.abort(this.cluster.lastError);
     };
@@ -226,7 +226,7 @@ export class HttpServers {
     const unwatch =
       patienceMs === undefined
         ? undefined
-        : this.lookout.watch({ server, kind, patienceMs, heldMs }, giveUp);
+        : this.liveness.watch({ server, kind, patienceMs, heldMs }, giveUp);
     const open = { server, dueMs: this.#clock.now() + (heldMs ?? 0) + overdueMs };
     this.#open.add(open);
     try {
@@ -235,8 +235,8 @@ export class HttpServers {
       const response = await this.cluster.send(server, { path, init: sent }, (answer) => {
         this.#open.delete(open);
         unwatch?.();
-        this.lookout.forget(server);
-        this.lookout.hear(server, probeResponseOf(answer));
+        this.liveness.forget(server);
+        this.liveness.hear(server, probeResponseOf(answer));
       });
       this.#unanswering.delete(server);
       return await take(withCountedBody(response, (more) => (bytes += more)));

@@ -57,7 +57,7 @@ export class HttpStream {
   async #open(parts: HttpStreamParts, signal: AbortSignal): Promise<void> {
     const { server, servers, clock, path, openMs } = parts;
     const giveUp = (): void => {
-      servers.lookout.lose(server);
+      servers.liveness.lose(server);
       this.#finish({ error: silent(server) });
     };
     const timer = clock.setTimer(openMs, giveUp);
@@ -65,11 +65,11 @@ export class HttpStream {
     try {
       const accept = "application/x-ndjson";
       const headers = { accept, ...traceHeaders(servers.traceparent()) };
-      const { cluster, lookout } = servers;
+      const { cluster, liveness } = servers;
       if (!cluster.maySend(server)) await cluster.choice.confirm({ signal }, server);
       // A load balancer may give this stream to the node that the reader has just left.
-      if (lookout.isBalanced(server))
-        unwatch = lookout.watch({ server, kind: "stream", patienceMs: overdueMs }, giveUp);
+      if (liveness.isBalanced(server))
+        unwatch = liveness.watch({ server, kind: "stream", patienceMs: overdueMs }, giveUp);
       const response = await cluster.send(server, { path, init: { headers, signal } });
       // An empty page from a proxy would otherwise look like the end of the log.
       const type = response.headers.get("content-type") ?? "";

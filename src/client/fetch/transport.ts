@@ -80,7 +80,7 @@ export class FetchTransport implements Transport {
         return servers.readTarget(failed);
       },
       note: (server, error) => {
-        servers.readTimes.note(server, clock.now() - askedMs);
+        servers.latencies.note(server, clock.now() - askedMs);
         route.note(server, error);
       },
     };

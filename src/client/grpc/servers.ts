@@ -57,11 +57,11 @@ export interface ServersParts {
   readonly readsFromMembers?: boolean;
   /** Asks a node for the members. */
   readonly ask: (address: string, timeoutMs: number) => Promise<ServerList>;
-  /** Carries the questions of a vote. Without it, the cluster that has answered last is chosen. */
+  /** Carries the requests of a vote. Without it, the cluster that answered last is chosen. */
   readonly channels?: Pick<ClientChannels, "to" | "resolve">;
   /** For a gateway that starts over: the result of its last vote. */
   readonly standing?: KnownCluster | undefined;
-  /** Hears of each change of cluster, and once that another one answers at a member's address. */
+  /** Called when the cluster changes, and once if another one answers at a member's address. */
   readonly warn?: (message: string) => void;
   /** Called when another cluster has replaced the chosen one, before its members are known. */
   readonly onReplaced?: (formerId: string) => void;
@@ -85,7 +85,7 @@ const lookBehindMs = 2500;
 const verifyMs = 2000;
 const coolDown = { baseMs: 200, maxMs: 5000 };
 
-/** A vote ends its questions itself, long before this time. */
+/** A vote cancels its own requests long before this timeout. */
 const ballotMsMax = 30_000;
 
 interface ListBallot extends Ballot {
@@ -100,9 +100,9 @@ interface Failing {
 export class Servers {
   readonly position: KnownPosition;
   readonly choice: ClusterChoice<ListBallot>;
-  readonly readTimes: ReadLatencies;
+  readonly latencies: ReadLatencies;
   /** Watches the calls to a load balancer, which answers the pings of a connection itself. */
-  readonly lookout: LivenessProbe;
+  readonly liveness: LivenessProbe;
   readonly #parts: ServersParts;
   #members: readonly ServerInfo[] = [];
   /** The newest list, from which `#members` come. */
@@ -132,7 +132,7 @@ export class Servers {
 
   constructor(parts: ServersParts) {
     this.#parts = parts;
-    this.readTimes = new ReadLatencies(parts.clock);
+    this.latencies = new ReadLatencies(parts.clock);
     this.position = new KnownPosition({
       clock: parts.clock,
       clusterId: () => this.choice.id,
@@ -147,14 +147,14 @@ export class Servers {
     // Starts at a random node, so that programs that start together don't all read from the same
     // one.
     this.#turn = randomInteger(parts.random, askedMax);
-    this.lookout = new LivenessProbe({
+    this.liveness = new LivenessProbe({
       clock: parts.clock,
       ask: async (address, signal) => {
         const ballot = await this.#ballotOf(address, signal);
         // Another cluster must be outvoted before its answer makes the address usable.
         const { id } = this.choice;
-        const isStranger = ballot !== undefined && id !== null && ballot.clusterId !== id;
-        if (isStranger && this.#unverified.has(address))
+        const isForeign = ballot !== undefined && id !== null && ballot.clusterId !== id;
+        if (isForeign && this.#unverified.has(address))
           await this.follows(address, ballot.clusterId);
         return ballot?.clusterId === this.choice.id
           ? { term: ballot.list.term, node: ballot.node }
@@ -166,10 +166,10 @@ export class Servers {
     this.choice = new ClusterChoice({
       clock: parts.clock,
       servers: async () => this.#named(),
-      told: () => this.#told(),
+      told: () => this.#advertised(),
       standing: parts.standing,
       warn: parts.warn,
-      onStranger: (ballot) => this.#warnOf(ballot),
+      onForeignCluster: (ballot) => this.#warnOf(ballot),
       ask: async (address, signal) => this.#ballotOf(address, signal),
       onChange: (answers, formerId) => {
         if (formerId !== null) {
@@ -191,26 +191,26 @@ export class Servers {
     return [...new Set([...seeds, ...(await Promise.all(behind)).flat()])];
   }
 
-  #told(): string[] {
+  #advertised(): string[] {
     return this.#parts.discovery ? this.#members.map((member) => member.rpcAddr) : [];
   }
 
   /** The members' addresses, except those that still have to answer their first probe. */
   #verified(): string[] {
     for (const address of this.#unverified) {
-      if (!this.lookout.isOutOfReach(address)) this.#unverified.delete(address);
+      if (!this.liveness.isOutOfReach(address)) this.#unverified.delete(address);
     }
-    return this.#told().filter((address) => !this.#unverified.has(address));
+    return this.#advertised().filter((address) => !this.#unverified.has(address));
   }
 
   /** Requires a probe of each new member, unless a seed is a member's address. */
   #verifyNew(known: readonly string[]): void {
     const { seeds, readsFromMembers = false } = this.#parts;
-    const told = this.#told();
+    const told = this.#advertised();
     if (readsFromMembers || seeds.some((seed) => told.includes(seed))) return;
     for (const address of told.filter((one) => !known.includes(one))) {
       this.#unverified.add(address);
-      this.lookout.lose(address);
+      this.liveness.lose(address);
       this.#verifyingUntilMs = this.#parts.clock.now() + verifyMs;
     }
   }
@@ -230,10 +230,10 @@ export class Servers {
   }
 
   async #ballotOf(address: string, signal: AbortSignal): Promise<ListBallot | undefined> {
-    const terms = { timeoutMs: ballotMsMax, signal, isForAnybody: true };
+    const options = { timeoutMs: ballotMsMax, signal, isForAnybody: true };
     const list = await this.#parts.channels
       ?.to(address)
-      .call("status", { isLocal: true }, terms)
+      .call("status", { isLocal: true }, options)
       .catch((error: unknown) => {
         // Its channel would keep dialling, and so keep an idle program from ending.
         if (this.#unverified.has(address)) this.#dropChannel(address);
@@ -246,7 +246,7 @@ export class Servers {
   }
 
   #dropChannel(address: string): void {
-    const others = this.#told().filter((one) => one !== address);
+    const others = this.#advertised().filter((one) => one !== address);
     this.#parts.onMembers(new Set([...others, ...this.#parts.seeds]));
   }
 
@@ -278,7 +278,7 @@ export class Servers {
     return this.#leader;
   }
 
-  /** The newest term that a node has told. */
+  /** The newest term that a node has reported. */
   get term(): number | undefined {
     return this.#newest?.term;
   }
@@ -292,7 +292,7 @@ export class Servers {
   /** True if calls go through a load balancer, because the leader's own address is of no use. */
   get isBalanced(): boolean {
     if (this.#leader !== undefined && !this.#isCooling(this.#leader)) return false;
-    return this.#parts.seeds.some((seed) => this.lookout.isBalanced(seed));
+    return this.#parts.seeds.some((seed) => this.liveness.isBalanced(seed));
   }
 
   /** Notes the leader that a node has named. */
@@ -306,29 +306,29 @@ export class Servers {
 
   /** Avoids a node for a while, because it didn't answer, or answered incorrectly. */
   failed(address: string, error?: unknown): void {
-    const stranger = foreignClusterIn(error);
-    if (stranger !== undefined) this.choice.hear(address, stranger);
+    const foreignId = foreignClusterIn(error);
+    if (foreignId !== undefined) this.choice.hear(address, foreignId);
     // Such a failure says nothing about the member that has this address.
     if (this.choice.isOutvoted(address)) return;
     if (error instanceof ProglogError) this.#lastError = error;
     this.choice.noteFailure();
-    this.readTimes.failed(address);
-    if (this.addresses().length > 1) this.lookout.lose(address);
+    this.latencies.failed(address);
+    if (this.addresses().length > 1) this.liveness.lose(address);
     const { clock, random } = this.#parts;
     const count = (this.#failing.get(address)?.count ?? 0) + 1;
     const delayMs = coolDown.baseMs / 2 + backoffMs(random, count - 1, coolDown);
     this.#failing.set(address, { count, untilMs: clock.now() + delayMs });
-    this.#doubt(address);
+    this.#forgetLeaderAt(address);
   }
 
   /** Avoids a node for a moment, because it answers but can't serve the call now. */
   passOver(address: string, forMs = coolDown.baseMs): void {
     const count = this.#failing.get(address)?.count ?? 0;
     this.#failing.set(address, { count, untilMs: this.#parts.clock.now() + forMs });
-    this.#doubt(address);
+    this.#forgetLeaderAt(address);
   }
 
-  #doubt(address: string): void {
+  #forgetLeaderAt(address: string): void {
     if (this.#leader === address) this.#leader = undefined;
     if (this.#leadingSeed === address) this.#leadingSeed = undefined;
   }
@@ -336,11 +336,11 @@ export class Servers {
   succeeded(address: string): void {
     this.#lastError = undefined;
     this.#failing.delete(address);
-    this.lookout.forget(address);
+    this.liveness.forget(address);
   }
 
   #isCooling(address: string): boolean {
-    return this.#untilOf(address) > this.#parts.clock.now() || this.lookout.isOutOfReach(address);
+    return this.#untilOf(address) > this.#parts.clock.now() || this.liveness.isOutOfReach(address);
   }
 
   /** Returns the node to send writes to: the leader, or a node that will relay them. */
@@ -359,7 +359,7 @@ export class Servers {
     );
     const avoided = readsFromMembers ? undefined : this.#leader;
     const ready = others.filter((address) => this.#isPreferred(address));
-    const quick = this.readTimes.withoutSlow(ready);
+    const quick = this.latencies.withoutSlow(ready);
     const fit = quick.filter((address) => address !== avoided);
     this.#turn += 1;
     const next = fit[this.#turn % Math.max(1, fit.length)];
@@ -501,8 +501,8 @@ export class Servers {
   async #listAt(address: string, timeoutMs: number): Promise<ServerList> {
     const { ask } = this.#parts;
     const list = await ask(address, timeoutMs).catch(async (error: unknown) => {
-      const stranger = foreignClusterIn(error);
-      if (stranger === undefined || !(await this.follows(address, stranger))) throw error;
+      const foreignId = foreignClusterIn(error);
+      if (foreignId === undefined || !(await this.follows(address, foreignId))) throw error;
       return ask(address, timeoutMs);
     });
     if (list.clusterId === null || (await this.follows(address, list.clusterId))) return list;
@@ -515,7 +515,7 @@ export class Servers {
     // The first answer would start a vote anyway. Starting it now saves a round trip.
     if (this.choice.id === null) void this.choice.settle();
     let answers = 0;
-    let isTold = false;
+    let hasList = false;
     let hasLeader = false;
     await new Promise<void>((resolve) => {
       let pending = asked.length;
@@ -526,7 +526,7 @@ export class Servers {
       for (const address of asked) {
         this.#listAt(address, timeoutMs).then(
           (list) => {
-            isTold = true;
+            hasList = true;
             this.#refusal = undefined;
             this.#silence = undefined;
             answers += 1;
@@ -538,7 +538,7 @@ export class Servers {
             // A refusal shows that the node is up, so it counts as an answer. The call that follows
             // gets the same refusal.
             if (isRefusal(error)) {
-              if (!isTold) this.#refusal = error;
+              if (!hasList) this.#refusal = error;
               answers += 1;
             }
             // An error without a cause is a timeout. A node that is only slow may soon be the
@@ -559,8 +559,8 @@ export class Servers {
   }
 
   #noteSeed(address: string, { node, leader, term }: ServerList): void {
-    if (!this.#told().includes(address) && this.#parts.seeds.includes(address))
-      this.lookout.hear(address, { term, node: node?.id });
+    if (!this.#advertised().includes(address) && this.#parts.seeds.includes(address))
+      this.liveness.hear(address, { term, node: node?.id });
     if (this.#parts.discovery) return;
     if (node !== undefined && node.id === leader?.id) this.#leadingSeed = address;
     else if (this.#leadingSeed === address) this.#leadingSeed = undefined;
@@ -593,7 +593,7 @@ export class Servers {
     const dialable = list.members.filter((member) => isAddress(member.rpcAddr));
     const isNewer = list.term !== newest?.term || list.commitIndex >= newest.commitIndex;
     if (isNewer && dialable.length > 0) {
-      const known = this.#told();
+      const known = this.#advertised();
       this.#newest = list;
       this.#members = dialable
         .slice(0, membersMax)
@@ -603,12 +603,12 @@ export class Servers {
         });
       const standbys = dialable.filter(({ isStandby }) => isStandby === true);
       this.#standbys = new Map(standbys.map(({ rpcAddr, id }) => [rpcAddr, id]));
-      const addresses = new Set([...this.#told(), ...this.#parts.seeds]);
+      const addresses = new Set([...this.#advertised(), ...this.#parts.seeds]);
       this.#verifyNew(known);
       for (const address of [...this.#failing.keys(), ...this.#unverified]) {
         if (!addresses.has(address)) this.succeeded(address);
       }
-      this.readTimes.keepOnly(addresses);
+      this.latencies.keepOnly(addresses);
       this.#parts.onMembers(addresses);
     }
     const leader = dialable.find(({ id }) => id === list.leader?.id)?.rpcAddr;

@@ -46,7 +46,7 @@ export class GrpcTransport implements Transport {
   get idleMs(): number | undefined {
     const { servers } = this.#reads.parts;
     if (!servers.isBalanced) return undefined;
-    const isHanging = servers.addresses().some((one) => servers.lookout.hasHangingNode(one));
+    const isHanging = servers.addresses().some((one) => servers.liveness.hasHangingNode(one));
     return isHanging ? hangingIdleMs : balancedIdleMs;
   }
 
@@ -97,15 +97,15 @@ export class GrpcTransport implements Transport {
   }
 
   call<N extends ClientName>(to: string, name: N, request: In<N>, one: Try): Promise<Out<N>> {
-    const { lookout } = this.#reads.parts.servers;
+    const { liveness } = this.#reads.parts.servers;
     const { repeat, kind } = operations[name];
     const heldMs = waitMsOf(name, request);
     const isWatched = repeat === "safe" || one.isRepeatable === true || heldMs > 0;
-    if (!isWatched || !lookout.isBalanced(to)) return this.#send(to, name, request, one);
+    if (!isWatched || !liveness.isBalanced(to)) return this.#send(to, name, request, one);
     const late = new AbortController();
     const either = linkedAbort(one.signal, late.signal);
     const patienceMs = Math.min(heldMs, balancedIdleMs) + overdueMs;
-    const unwatch = lookout.watch({ server: to, kind: name, patienceMs, heldMs }, () => {
+    const unwatch = liveness.watch({ server: to, kind: name, patienceMs, heldMs }, () => {
       const detail = `A node behind ${to} didn't answer in time.`;
       if (kind === "read") late.abort(new ProglogError("unavailable", detail, { outcome: null }));
       else late.abort(new ProglogError("outcome-unknown", detail));
@@ -117,7 +117,7 @@ export class GrpcTransport implements Transport {
   }
 
   #nodeAt(address: string): NodeCalls {
-    return hedged(this.#channels.to(address), this.#reads.parts.servers.lookout);
+    return hedged(this.#channels.to(address), this.#reads.parts.servers.liveness);
   }
 
   async #send<N extends ClientName>(

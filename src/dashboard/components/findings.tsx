@@ -14,8 +14,8 @@ const tones = { error: "bad", warning: "warn", info: "plain" } as const;
 /** Polls the explanation while the component is shown. */
 export function useExplanation(isPaused = false): Explanation | undefined {
   const path = "cluster/explain";
-  const pace = { everyMs: 10_000, isPaused };
-  return usePoll(path, async (round) => round.json<Explanation>(path), pace).value;
+  const interval = { everyMs: 10_000, isPaused };
+  return usePoll(path, async (round) => round.json<Explanation>(path), interval).value;
 }
 
 /** A card with the findings that have one of these codes. */

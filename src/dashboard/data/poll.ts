@@ -98,20 +98,20 @@ export interface PollInterval {
 export function usePoll<Value>(
   key: string,
   load: Load<Value>,
-  pace: PollInterval = {},
+  interval: PollInterval = {},
 ): Polled<Value> {
   const [, draw] = useState({});
   const held = useRef<{ key: string; polled: Polled<Value> }>({ key, polled: {} });
   if (held.current.key !== key) held.current = { key, polled: {} };
   const state = held.current;
   useEffect(() => {
-    if (pace.isPaused === true) return undefined;
-    return poll(load, pace, state.polled, (polled) => {
+    if (interval.isPaused === true) return undefined;
+    return poll(load, interval, state.polled, (polled) => {
       state.polled = polled;
       draw({});
     });
-  }, [state, pace.isPaused]);
-  return pace.isPaused === true ? { ...state.polled, isPaused: true } : state.polled;
+  }, [state, interval.isPaused]);
+  return interval.isPaused === true ? { ...state.polled, isPaused: true } : state.polled;
 }
 
 /** Returns a function that ends the polling. */

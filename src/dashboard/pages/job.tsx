@@ -132,9 +132,9 @@ function useHistory(queue: QueueStatus, offset: number, job?: JobStatus): Polled
       from = next;
     }
   };
-  const pace = { everyMs: 15_000, isPaused: queue.events == null };
+  const interval = { everyMs: 15_000, isPaused: queue.events == null };
   // The end of an attempt changes the job's state, and the events are then read at once.
-  return usePoll([queue.events, job?.state, job?.attempt].join(), load, pace);
+  return usePoll([queue.events, job?.state, job?.attempt].join(), load, interval);
 }
 
 function State({ state, attempt, atMs, worker, priority, progress, error }: JobStatus): VNode {

@@ -45,12 +45,12 @@ function hasKey(keys: readonly KeyRange[], text = ""): boolean {
 
 /** Checks a read before it starts. @throws ProglogError `permission-denied`, `invalid-request`. */
 export function checkOwnQuery(exchange: Exchange, isStream: boolean): void {
-  exchange.visit.check((permissions) => checkQuery(permissions, exchange.query, isStream));
+  exchange.auth.check((permissions) => checkQuery(permissions, exchange.query, isStream));
 }
 
 /** Checks a read of a key, or of a prefix. @throws ProglogError `permission-denied` */
 export function checkOwnRange(exchange: Exchange, wanted: KeyRange): void {
-  exchange.visit.check((permissions) => {
+  exchange.auth.check((permissions) => {
     const { keys } = permissions;
     if (keys === undefined) return;
     // A listing has no record without a key, so even its empty prefix can be covered.
@@ -74,7 +74,7 @@ function checkQuery(permissions: Permissions, query: string, isStream: boolean):
 
 /** @throws OtherKeyError */
 export function checkOwnRecord(exchange: Exchange, record: LogRecord): void {
-  const { keys } = exchange.visit.pass;
+  const { keys } = exchange.auth.permissions;
   if (keys === undefined || hasKey(keys, record.key)) return;
   // A writer can copy a stub's header into a record that has more to show.
   const isBare =
@@ -88,7 +88,7 @@ export function checkOwnRecord(exchange: Exchange, record: LogRecord): void {
 
 /** Ends a page before another key's record. Clients ask for such a page to find where to start. */
 export function ownPage<Page extends ListPage>(exchange: Exchange, page: Page): Page {
-  const { keys } = exchange.visit.pass;
+  const { keys } = exchange.auth.permissions;
   const other = keys && page.records.find(({ key }) => !hasKey(keys, key));
   if (other === undefined) return page;
   return {

@@ -59,18 +59,18 @@ export function checkAccess(
   exchange: Exchange,
   parameter: string,
 ): Promise<void> | undefined {
-  const { visit, caller, host } = exchange;
+  const { auth, caller, host } = exchange;
   const { needs, operationId: operation } = route;
   const log =
     route.log === "named" ? parameter : route.log === "default" ? defaultLogName : undefined;
-  visit.deed = { operation, log };
+  auth.auditEvent = { operation, log };
   if (host.access === undefined) return undefined;
   if (needs === "nothing") {
     if (route.isProbe !== true) host.access.admit(caller);
     return undefined;
   }
   const checkPermissions = (permissions: Permissions): void => {
-    if (host.access?.rules.isEnforced === true || permissions === visit.pass.trial)
+    if (host.access?.rules.isEnforced === true || permissions === auth.permissions.ifEnforced)
       checkQueryToken(route, exchange, permissions);
     const scope = permissions.scopeOf(needs);
     if (aboutAllLogs.includes(operation)) permissions.refuseNarrowed();
@@ -78,11 +78,11 @@ export function checkAccess(
     else if (route.log !== "given" && needs !== "read") scope.checkWhole();
   };
   const check = (): void => {
-    visit.check(checkPermissions);
-    visit.watch({ rights: [needs] });
+    auth.check(checkPermissions);
+    auth.watch({ rights: [needs] });
   };
   const keyedLog = route.readsRecords === true || openToKeys.includes(operation) ? log : undefined;
-  const identifying = visit.identify({ token: tokenOf(exchange), caller, keyedLog });
+  const identifying = auth.identify({ token: tokenOf(exchange), caller, keyedLog });
   if (identifying === undefined) check();
   return identifying?.then(check);
 }

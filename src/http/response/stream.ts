@@ -73,7 +73,7 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   }
   const stop = new AbortController();
   streams.add(stop);
-  exchange.visit.onRevoked = (reason) => stop.abort(reason);
+  exchange.auth.onRevoked = (reason) => stop.abort(reason);
   const gone = (): void => {
     stop.abort(exchange.signal.reason);
   };
@@ -105,12 +105,12 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
 }
 
 /** Takes a permit for the stream. @returns The error for the caller, if it gets none. */
-function takePermit({ host, visit }: Exchange, kind: StreamKind): ProglogError | undefined {
+function takePermit({ host, auth }: Exchange, kind: StreamKind): ProglogError | undefined {
   const { streamsMax } = host.options;
   if (host.isClosing()) return stopping();
   return (
-    visit.revoked ??
-    visit.takeShare("streams", streamsMax) ??
+    auth.revoked ??
+    auth.takeShare("streams", streamsMax) ??
     host.streamPlaces.take(kind, streamsMax)
   );
 }

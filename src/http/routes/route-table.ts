@@ -115,7 +115,7 @@ async function serve(route: Route, exchange: Exchange, parameters: string[]): Pr
     if (typeof named === "string") checkClusterId(named, exchange.host.cluster.identify());
     await route.serve(exchange, ...parameters);
   } catch (error) {
-    if (!(error instanceof OtherKeyError)) exchange.visit.noteFailure(error);
+    if (!(error instanceof OtherKeyError)) exchange.auth.noteFailure(error);
     throw error;
   }
 }

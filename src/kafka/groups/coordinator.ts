@@ -260,7 +260,7 @@ export class Coordinator {
       names: () => this.#groups.keys(),
       of: (groupId) => {
         const group = this.#groups.get(groupId)?.group;
-        return group?.state === "Empty" ? undefined : group?.roster();
+        return group?.state === "Empty" ? undefined : group?.metadata();
       },
       usage: () => {
         const all = Array.from(this.#groups, ([name, { group }]) => ({ name, ...group.usage() }));

@@ -22,10 +22,13 @@ export function rowOf(group: string, { id, profile, assignment }: AssignedMember
 export function groupMetadataOf({ row, members }: StoredGroup): GroupMetadata {
   const { group: _group, memberIds, ...rest } = row;
   const rows = memberIds.flatMap((id) => members.get(id) ?? []);
-  return { ...rest, seats: rows.map((member) => seatOf(member, row.protocolType)) };
+  return {
+    ...rest,
+    assignedMembers: rows.map((member) => assignedMemberOf(member, row.protocolType)),
+  };
 }
 
-function seatOf(row: GroupMemberRow, protocolType: string): AssignedMember {
+function assignedMemberOf(row: GroupMemberRow, protocolType: string): AssignedMember {
   const { group: _group, id, assignment, topics, ...rest } = row;
   const protocols = new Map(row.protocols.map(([name, metadata]) => [name, bytesIn(metadata)]));
   const profile = withBytes({ ...rest, protocolType, protocols, topics });

@@ -57,7 +57,7 @@ export interface GroupMetadata {
   readonly protocolType: string;
   readonly protocol: string;
   readonly leaderId: string;
-  readonly seats: readonly AssignedMember[];
+  readonly assignedMembers: readonly AssignedMember[];
 }
 
 export interface MemberDescription extends Pick<
@@ -113,7 +113,14 @@ const generationMax = 2 ** 31 - 1;
 
 /** A group without members, whose first generation follows the given one. */
 export function emptyGroupMetadata(generation: number): GroupMetadata {
-  return { generation, isStable: false, protocolType: "", protocol: "", leaderId: "", seats: [] };
+  return {
+    generation,
+    isStable: false,
+    protocolType: "",
+    protocol: "",
+    leaderId: "",
+    assignedMembers: [],
+  };
 }
 
 export class Group {
@@ -130,27 +137,27 @@ export class Group {
   #timer: Timer | undefined;
 
   /** Resumes from saved group metadata. Each member's session starts now. */
-  constructor(roster: GroupMetadata, parts: GroupParts) {
+  constructor(metadata: GroupMetadata, parts: GroupParts) {
     this.#parts = parts;
-    this.#generation = roster.generation;
-    this.#protocolType = roster.protocolType;
-    this.#protocol = roster.protocol;
-    this.#leaderId = roster.leaderId;
-    for (const assignedMember of roster.seats) {
+    this.#generation = metadata.generation;
+    this.#protocolType = metadata.protocolType;
+    this.#protocol = metadata.protocol;
+    this.#leaderId = metadata.leaderId;
+    for (const assignedMember of metadata.assignedMembers) {
       const member = { ...assignedMember, isNew: false };
       this.#members.set(assignedMember.id, member);
       parts.room.bytes -= assignedMember.profile.bytes + assignedMember.assignment.length;
       this.#hear(member);
     }
-    if (roster.seats.length > 0) this.#state = "Stable";
-    if (roster.seats.length > 0 && !roster.isStable) this.#prepare();
+    if (metadata.assignedMembers.length > 0) this.#state = "Stable";
+    if (metadata.assignedMembers.length > 0 && !metadata.isStable) this.#prepare();
     // An earlier coordinator has saved only a part of the group, and none of its members.
-    if (roster.seats.length === 0 && roster.protocolType !== "") parts.onChange();
+    if (metadata.assignedMembers.length === 0 && metadata.protocolType !== "") parts.onChange();
   }
 
   /** Leaves out members that have never been in a generation. They can't own anything. */
-  roster(): GroupMetadata {
-    const seats = [...this.#members.values()]
+  metadata(): GroupMetadata {
+    const assignedMembers = [...this.#members.values()]
       .filter(({ isNew }) => !isNew)
       .map(({ id, profile, assignment }) => ({ id, profile, assignment }));
     return {
@@ -159,7 +166,7 @@ export class Group {
       protocolType: this.#protocolType,
       protocol: this.#protocol,
       leaderId: this.#leaderId,
-      seats,
+      assignedMembers,
     };
   }
 

@@ -39,7 +39,7 @@ export class SavedGroup {
   constructor(groupId: string, groupMetadata: GroupMetadata, parts: SavedGroupParts) {
     this.#name = cursorNameOf(groupId);
     this.#parts = parts;
-    this.#rows = byId(groupMetadata.seats);
+    this.#rows = byId(groupMetadata.assignedMembers);
     const onChange = (): void => {
       this.#changeCount += 1;
       this.saveSoon();
@@ -86,7 +86,7 @@ export class SavedGroup {
     await Promise.resolve();
     const changeCount = this.#changeCount;
     try {
-      await this.#write(this.group.roster());
+      await this.#write(this.group.metadata());
     } catch (error) {
       // Some of the entries may have been applied.
       this.#rows = new Map();
@@ -99,11 +99,11 @@ export class SavedGroup {
     this.saveSoon();
   }
 
-  async #write({ seats, isStable, ...rest }: GroupMetadata): Promise<void> {
+  async #write({ assignedMembers, isStable, ...rest }: GroupMetadata): Promise<void> {
     const group = this.#name;
-    const row = { ...rest, group, memberIds: seats.map(({ id }) => id) };
+    const row = { ...rest, group, memberIds: assignedMembers.map(({ id }) => id) };
     // Nobody reads the assignments of a group that isn't stable.
-    const changed = seats.filter(({ id, profile, assignment }) => {
+    const changed = assignedMembers.filter(({ id, profile, assignment }) => {
       const known = this.#rows.get(id);
       return known?.profile !== profile || (isStable && known.assignment !== assignment);
     });
@@ -111,33 +111,35 @@ export class SavedGroup {
     for (const portion of portions) {
       if (this.#isClosed)
         throw new ProglogError("not-leader", "This node is no longer the leader.");
-      const members = portion.seats.map((member) => rowOf(group, member));
+      const members = portion.assignedMembers.map((member) => rowOf(group, member));
       // A leader that gets only the first entries must start a rebalance.
       const change = { ...row, isStable: isStable && portion === portions.at(-1), members };
-      await this.#parts.store.save(change, portion.bytes + seats.length * idBytes);
+      await this.#parts.store.save(change, portion.bytes + assignedMembers.length * idBytes);
     }
     const written = byId(changed);
-    this.#rows = byId(seats.flatMap(({ id }) => written.get(id) ?? this.#rows.get(id) ?? []));
+    this.#rows = byId(
+      assignedMembers.flatMap(({ id }) => written.get(id) ?? this.#rows.get(id) ?? []),
+    );
   }
 }
 
-function byId(seats: readonly AssignedMember[]): Map<string, AssignedMember> {
-  return new Map(seats.map((member) => [member.id, member]));
+function byId(assignedMembers: readonly AssignedMember[]): Map<string, AssignedMember> {
+  return new Map(assignedMembers.map((member) => [member.id, member]));
 }
 
 /** Divides members among entries. There is at least one entry. */
 function portionsOf(
-  seats: readonly AssignedMember[],
+  assignedMembers: readonly AssignedMember[],
   entryBytes: number,
-): { seats: AssignedMember[]; bytes: number }[] {
-  let last = { seats: [] as AssignedMember[], bytes: 0 };
+): { assignedMembers: AssignedMember[]; bytes: number }[] {
+  let last = { assignedMembers: [] as AssignedMember[], bytes: 0 };
   const portions = [last];
-  for (const member of seats) {
+  for (const member of assignedMembers) {
     if (last.bytes >= entryBytes) {
-      last = { seats: [], bytes: 0 };
+      last = { assignedMembers: [], bytes: 0 };
       portions.push(last);
     }
-    last.seats.push(member);
+    last.assignedMembers.push(member);
     last.bytes += member.profile.bytes + member.assignment.length;
   }
   return portions;

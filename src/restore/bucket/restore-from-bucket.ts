@@ -65,7 +65,7 @@ export interface RestoredFromBucket extends RestoredIds, Reached {
   readonly holes: readonly SegmentRef[];
   /** The fork, if the backup has two histories and the longer one was restored. */
   readonly fork: Fork | undefined;
-  readonly rival: ForeignMarker | undefined;
+  readonly foreignMarker: ForeignMarker | undefined;
 }
 
 /**
@@ -93,7 +93,7 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
       throw error;
     });
     const { base, past, lost: bad, ...replayed } = logs;
-    const rival = await checkForeignMarker(source, past);
+    const foreignMarker = await checkForeignMarker(source, past);
     await checkStillThere(calls, clusterId, bad.length > 0 ? base : undefined);
     let state = replayed.checkpoint;
     if (bad[0] !== undefined) {
@@ -121,7 +121,15 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
     const checkpoint = parts.replacesSource === true ? replacing(copy, clusterId, state) : copy;
     const fork = catalog.forks.findLast(({ last }) => last < base.index);
     const holes = bad.map(({ ref }) => ref);
-    return { ...replayed, checkpoint, lost, holes, fork, rival, sourceClusterId: clusterId };
+    return {
+      ...replayed,
+      checkpoint,
+      lost,
+      holes,
+      fork,
+      foreignMarker,
+      sourceClusterId: clusterId,
+    };
   };
   try {
     const bootstrap = async () => bootstrapCluster(parts, { ids, bytes: 0 }, write);

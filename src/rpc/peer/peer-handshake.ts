@@ -43,7 +43,7 @@ export interface Refusal {
    */
   readonly invitedBy?: Member;
   /** The caller, if it belongs to another cluster. */
-  readonly stranger?: Pick<Handshake, "clusterId" | "from">;
+  readonly foreignCaller?: Pick<Handshake, "clusterId" | "from">;
 }
 
 /** The node that is called. */
@@ -134,7 +134,7 @@ export function readHandshake(metadata: Metadata, local: Local): Handshake | Ref
         `but the caller belongs to ${quoted(clusterId)}.`,
     );
     return faultOf(from, lane) === undefined
-      ? { ...refusal, stranger: { clusterId, from } }
+      ? { ...refusal, foreignCaller: { clusterId, from } }
       : refusal;
   }
   if (to !== local.self.id) {

@@ -83,7 +83,7 @@ export interface PeerTransportParts {
   /** Returns the disk format that a peer must know. The default is the oldest one. */
   readonly format?: () => number;
   /** Hears of each call from a node of another cluster. */
-  readonly onStranger?: (caller: Pick<Handshake, "clusterId" | "from">) => void;
+  readonly onForeignCluster?: (caller: Pick<Handshake, "clusterId" | "from">) => void;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: PeerStreamPort["logger"];
@@ -240,7 +240,7 @@ export class PeerTransport implements Transport {
     // An invitation is a normal step of joining. The caller warns if this node never joins.
     if (outcome.invitedBy === undefined) this.#tellRefusal(call.getPeer(), outcome.details);
     else this.#reportInvitation?.(outcome.invitedBy);
-    if (outcome.stranger !== undefined) this.#parts.onStranger?.(outcome.stranger);
+    if (outcome.foreignCaller !== undefined) this.#parts.onForeignCluster?.(outcome.foreignCaller);
     return outcome;
   }
 

@@ -58,7 +58,7 @@ export function rightOf(path: string): Right | undefined {
 
 /** A call's auth context, and the logs that its caller may use. */
 export interface Admission {
-  readonly visit: AuthContext;
+  readonly auth: AuthContext;
   readonly scope: LogScope;
 }
 
@@ -77,7 +77,7 @@ export class Admissions {
     this.#unchecked = services.access === undefined ? everyLog : new LogScope([]);
   }
 
-  newVisit(call: Call): AuthContext {
+  newContext(call: Call): AuthContext {
     return new AuthContext(this.#services, "grpc", () => call.getPeer().replace(/:\d+$/, ""));
   }
 
@@ -87,7 +87,7 @@ export class Admissions {
 
   of(call: Call & { readonly metadata: Metadata }): Admission {
     return (
-      this.#checked.get(call.metadata) ?? { visit: this.newVisit(call), scope: this.#unchecked }
+      this.#checked.get(call.metadata) ?? { auth: this.newContext(call), scope: this.#unchecked }
     );
   }
 }
@@ -110,7 +110,7 @@ export function admit(
 ): LogScope | ProglogError {
   const right = methodRights[path] ?? "node";
   const method = methodOf(path);
-  auth.deed = { operation: method.charAt(0).toLowerCase() + method.slice(1) };
+  auth.auditEvent = { operation: method.charAt(0).toLowerCase() + method.slice(1) };
   try {
     auth.check((permissions) => checkMethod(permissions, path, right));
     auth.watch({ rights: [right], takesRequests: requestStream });
@@ -135,7 +135,7 @@ export function accessInterceptor(
       return new ServerInterceptingCall(call);
     }
     if (right === "read") boundMessages(call, readRequestBytesMax);
-    const auth = admissions.newVisit(call);
+    const auth = admissions.newContext(call);
     let isRefused = false;
     const refuse = (error: ProglogError): void => {
       isRefused = true;
@@ -154,7 +154,7 @@ export function accessInterceptor(
             refuse(scope);
             return;
           }
-          admissions.set(metadata, { visit: auth, scope });
+          admissions.set(metadata, { auth, scope });
           next(metadata);
         };
         const token = bearerOf(metadata.get("authorization")[0]?.toString());

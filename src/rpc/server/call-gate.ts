@@ -238,7 +238,7 @@ export class CallGate {
     const span = traceCall(this.#tracer, call);
     const context = contextOf(call, span);
     // A call that has started gets its true answer, unless it waits.
-    context.visit.onRevoked = undefined;
+    context.auth.onRevoked = undefined;
     this.#callsInFlight += 1;
     try {
       checkCluster(call.metadata, this.#identify);
@@ -264,7 +264,7 @@ export class CallGate {
    *
    * @throws ProglogError `overloaded` if the limit is reached.
    */
-  async patiently<T>({ controller: stop, visit }: CallContext, wait: () => Promise<T>): Promise<T> {
+  async patiently<T>({ controller: stop, auth }: CallContext, wait: () => Promise<T>): Promise<T> {
     this.#closing.signal.throwIfAborted();
     if (this.#waiting.size >= this.#options.waitingCallsMax) {
       throw new ProglogError(
@@ -272,10 +272,9 @@ export class CallGate {
         "Too many calls are already waiting on this node. Retry later.",
       );
     }
-    const refusal =
-      visit.revoked ?? visit.takeShare("waiting calls", this.#options.waitingCallsMax);
+    const refusal = auth.revoked ?? auth.takeShare("waiting calls", this.#options.waitingCallsMax);
     if (refusal !== undefined) throw refusal;
-    visit.onRevoked = (reason) => stop.abort(reason);
+    auth.onRevoked = (reason) => stop.abort(reason);
     this.#waiting.add(stop);
     try {
       return await wait();
@@ -298,7 +297,7 @@ export class CallGate {
         appends || clientKind === "calls" ? undefined : traceCall(this.#tracer, admitted);
       const kind = appends && admitted.isForwarded ? "relays" : clientKind;
       const context = contextOf(admitted, span);
-      context.visit.onRevoked = (reason) => controller.abort(reason);
+      context.auth.onRevoked = (reason) => controller.abort(reason);
       const run = async (): Promise<void> => {
         this.#closing.signal.throwIfAborted();
         checkCluster(call.metadata, this.#identify);
@@ -328,11 +327,11 @@ export class CallGate {
   }
 
   /** @returns The refusal, if there is no permit for the stream. */
-  #takePermit(kind: StreamKind | "calls", { visit }: Admission): ProglogError | undefined {
+  #takePermit(kind: StreamKind | "calls", { auth }: Admission): ProglogError | undefined {
     const { streamsMax, relayStreamsMax, connectionsMax } = this.#options;
     if (kind !== "calls") {
       const max = kind === "relays" ? relayStreamsMax : streamsMax;
-      return visit.takeShare("streams", streamsMax) ?? this.#permits.take(kind, max);
+      return auth.takeShare("streams", streamsMax) ?? this.#permits.take(kind, max);
     }
     // No operator needs to hear of this, because the caller makes unary calls instead.
     if (this.#callStreams >= connectionsMax)
@@ -340,7 +339,7 @@ export class CallGate {
         "overloaded",
         "The node has too many streams that carry shared calls. Retry later.",
       );
-    const refusal = visit.takeShare("streams of calls", connectionsMax);
+    const refusal = auth.takeShare("streams of calls", connectionsMax);
     if (refusal === undefined) this.#callStreams += 1;
     return refusal;
   }
@@ -394,7 +393,7 @@ export class CallGate {
 
   #admitted(call: AnyCall): AdmittedCall {
     const { metadata } = call;
-    const { scope, visit } = this.#admissions.of(call);
+    const { scope, auth } = this.#admissions.of(call);
     const controller = new AbortController();
     call.once("cancelled", () => controller.abort(clientGone));
     if (call.cancelled) controller.abort(clientGone);
@@ -407,7 +406,7 @@ export class CallGate {
       isForwarded: metadata.get(forwardedKey).length > 0,
       isLocal: metadata.get(localKey).length > 0,
       scope,
-      visit,
+      auth,
     };
   }
 
@@ -415,10 +414,10 @@ export class CallGate {
    * Ends the span of a call that has failed, and returns its error. If the signal has aborted, its
    * reason is the error, unless the handler threw a ProglogError.
    */
-  #failed(call: TracedCall, { signal, visit, span }: CallContext, thrown: unknown): ProglogError {
+  #failed(call: TracedCall, { signal, auth, span }: CallContext, thrown: unknown): ProglogError {
     const isOurs = thrown instanceof ProglogError;
     const cause: unknown = signal.aborted && !isOurs ? signal.reason : thrown;
-    if (cause !== visit.revoked) visit.noteFailure(cause);
+    if (cause !== auth.revoked) auth.noteFailure(cause);
     const error = this.describe(methodOf(call.path), cause, traceIdOf(call, span));
     if (span !== undefined) endCall(span, { code: statusCode(error) });
     return error;
@@ -434,8 +433,8 @@ export class CallGate {
 }
 
 function contextOf(call: AdmittedCall, span: Span | undefined): CallContext {
-  const { controller, cut, isForwarded, isLocal = false, scope, visit } = call;
-  return { signal: controller.signal, controller, cut, isForwarded, isLocal, scope, visit, span };
+  const { controller, cut, isForwarded, isLocal = false, scope, auth } = call;
+  return { signal: controller.signal, controller, cut, isForwarded, isLocal, scope, auth, span };
 }
 
 /**

@@ -199,7 +199,7 @@ export class Deletion {
     // cluster is a copy, it removed the segment after it started, so count from this node's start.
     const isYoung = clock.now() - startedMs < limits.retiredMs;
     const single = new Set(
-      backup.leftovers.flatMap(({ name, twins }) => (twins.length === 0 ? name : [])),
+      backup.leftovers.flatMap(({ name, duplicates }) => (duplicates.length === 0 ? name : [])),
     );
     const orphans = byStatus.due.filter((name) => !isYoung || !single.has(name));
     // Drop their rows first, because a missing object above the floor would count as lost.

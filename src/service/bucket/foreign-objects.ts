@@ -27,8 +27,8 @@ export class ForeignObjects {
   async note({ index, foreign: found, leftovers }: BucketScan, ahead?: string): Promise<void> {
     const { notes, clock, logger } = this.#parts;
     const foreign = ahead === undefined ? found : [...new Set([ahead, ...found])];
-    const unknown = leftovers.flatMap(({ name, isOwn, twins }) =>
-      isOwn || twins.length > 0 ? [] : name,
+    const unknown = leftovers.flatMap(({ name, isOwn, duplicates }) =>
+      isOwn || duplicates.length > 0 ? [] : name,
     );
     const others = foreign.length > 0 ? foreign : unknown;
     const named = others.slice(0, loggedMax);

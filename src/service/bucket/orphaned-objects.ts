@@ -26,7 +26,7 @@ export interface Orphan extends NamedObject {
   /**
    * Possible duplicates: live or retired objects of its segment that may have the same contents.
    */
-  readonly twins: readonly string[];
+  readonly duplicates: readonly string[];
 }
 
 /**
@@ -47,8 +47,8 @@ export function withDuplicates(
   return found.map(({ name, isOwn }) => {
     const bytes = inventory.bytesOf(name) ?? 0;
     const all = bySegment.get(pathOf(name)) ?? [];
-    const twins = all.filter((duplicate) => isOwn || inventory.bytesOf(duplicate) === bytes);
-    return { name, bytes, isOwn, twins };
+    const duplicates = all.filter((duplicate) => isOwn || inventory.bytesOf(duplicate) === bytes);
+    return { name, bytes, isOwn, duplicates };
   });
 }
 
@@ -66,13 +66,13 @@ export async function orphanStatusOf(
   orphan: Orphan,
   sweep: { readonly floor: number; readonly due: ReadonlySet<string> },
 ): Promise<OrphanStatus> {
-  const { name, isOwn, twins } = orphan;
-  if (twins.some((duplicate) => isRetryOf(name, duplicate))) return "due";
+  const { name, isOwn, duplicates } = orphan;
+  if (duplicates.some((duplicate) => isRetryOf(name, duplicate))) return "due";
   const id = segmentOfObject(name);
   const isHeld = isOwn && id !== undefined && parts.replica.logs.holds(id);
-  if (isHeld || twins.some((duplicate) => !sweep.due.has(duplicate))) return "spare";
+  if (isHeld || duplicates.some((duplicate) => !sweep.due.has(duplicate))) return "spare";
   if (!isOwn) {
-    for (const duplicate of twins) if (await isSame(parts, orphan, duplicate)) return "due";
+    for (const duplicate of duplicates) if (await isSame(parts, orphan, duplicate)) return "due";
     return "unknown";
   }
   const { writers = [] } = parts.notes.now;

@@ -14,11 +14,11 @@ import { cursorNameOf, groupOf } from "./group-names.js";
 /** This many bytes weigh as much in an entry as one more row. */
 export const bytesPerWeight = 512;
 
-/** A group with members. Members that are still joining may be missing from `seats`. */
+/** A group with members. Those that are still joining may be missing from `assignedMembers`. */
 export interface ActiveGroup {
   readonly isStable: boolean;
   readonly protocol: string;
-  readonly seats: readonly {
+  readonly assignedMembers: readonly {
     readonly id: string;
     readonly assignment: Buffer;
     readonly profile: Pick<
@@ -68,7 +68,7 @@ export class GroupMembers {
   }
 
   /** Returns the members of all groups, as the leader knows them. Don't keep the result. */
-  attendances(): ActiveGroups {
+  activeGroups(): ActiveGroups {
     if (this.coordinator !== undefined) return this.coordinator;
     // No member can reach this leader, so each one counts until its session would have ended.
     const nowMs = this.#clock.now();
@@ -78,7 +78,7 @@ export class GroupMembers {
       names: () => groups.all().map(({ row }) => groupOf(row.group) ?? ""),
       of(group) {
         const { row, members } = groups.all(cursorNameOf(group))[0] ?? {};
-        const seats = [...(members?.values() ?? [])]
+        const assignedMembers = [...(members?.values() ?? [])]
           .filter(({ sessionTimeoutMs }) => silentMs <= sessionTimeoutMs)
           .map((profile) => {
             return {
@@ -87,13 +87,15 @@ export class GroupMembers {
               assignment: Buffer.from(profile.assignment, "base64"),
             };
           });
-        return row === undefined || seats.length === 0 ? undefined : { ...row, seats };
+        return row === undefined || assignedMembers.length === 0
+          ? undefined
+          : { ...row, assignedMembers };
       },
     };
   }
 
   /**
-   * Deletes the stored members of a group that `attendances` shows as empty. Otherwise, the next
+   * Deletes the stored members of a group that `activeGroups` shows as empty. Otherwise, the next
    * coordinator would restore them, and they would continue from their own offsets.
    *
    * @throws ProglogError

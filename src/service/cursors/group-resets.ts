@@ -76,7 +76,7 @@ export class GroupResets {
     const { topics, offsets } = this.#parts;
     const ids = topics.get(topic)?.partitions;
     if (ids === undefined) throw unknownTopic(topic);
-    if (offsets.members.attendances().of(name) !== undefined) {
+    if (offsets.members.activeGroups().of(name) !== undefined) {
       const remedy =
         "Stop them first. A killed consumer remains a member until its session times out.";
       const detail = `The group ${JSON.stringify(name)} has members. ${remedy}`;

@@ -53,7 +53,7 @@ interface Known {
   /** All cursors with its name, even those of other readers. */
   readonly rows: readonly CursorRow[];
   /** Undefined if it has no members. */
-  readonly attendance: ActiveGroup | undefined;
+  readonly active: ActiveGroup | undefined;
 }
 
 export class Groups {
@@ -71,11 +71,11 @@ export class Groups {
     await this.#confirm(this.#parts.replica.state.cursors.size);
     const { cursors } = this.#parts.replica.state;
     const names = cursors.rows().flatMap(({ name }) => groupOf(name) ?? []);
-    const activeGroups = offsets.members.attendances();
+    const activeGroups = offsets.members.activeGroups();
     const all = new Set([...names, ...activeGroups.names()]);
     const { page, next } = pageByName([...all], request, (name) => {
-      const attendance = activeGroups.of(name);
-      const known = { name, rows: cursors.rows({ name: cursorNameOf(name) }), attendance };
+      const active = activeGroups.of(name);
+      const known = { name, rows: cursors.rows({ name: cursorNameOf(name) }), active };
       const item = this.#summaryOf(known, visible);
       const isWanted = wanted === undefined || item?.topics.some(({ topic }) => topic === wanted);
       return item !== undefined && isWanted === true
@@ -92,19 +92,19 @@ export class Groups {
     const only = { name: cursorNameOf(name) };
     await this.#confirm(cursors.rows(only).length);
     const rows = this.#parts.replica.state.cursors.rows(only);
-    const attendance = this.#parts.offsets.members.attendances().of(name);
-    const summary = this.#summaryOf({ name, rows, attendance }, visible);
+    const active = this.#parts.offsets.members.activeGroups().of(name);
+    const summary = this.#summaryOf({ name, rows, active }, visible);
     if (summary === undefined) {
       throw new ProglogError("unknown-cursor", `There is no group ${JSON.stringify(name)}.`);
     }
     const partitionOffsets = summary.topics.flatMap(({ topic }) => this.#partitionsOf(name, topic));
-    const isShown = attendance !== undefined && isOpenTo(attendance, visible);
-    const { members, owners } = membersOf(isShown ? attendance : undefined, partitionOffsets);
+    const isShown = active !== undefined && isOpenTo(active, visible);
+    const { members, owners } = membersOf(isShown ? active : undefined, partitionOffsets);
     const partitions = partitionOffsets.map((one) => ({
       ...one,
       member: owners.get(one.log) ?? null,
     }));
-    const protocol = attendance?.isStable === true ? shortened(attendance.protocol) : "";
+    const protocol = active?.isStable === true ? shortened(active.protocol) : "";
     return { ...summary, protocol, members, partitions };
   }
 
@@ -116,19 +116,19 @@ export class Groups {
   }
 
   /** Undefined if there is no such group, as far as this caller can see. */
-  #summaryOf({ name, rows, attendance }: Known, visible: VisibleLogs): GroupSummary | undefined {
+  #summaryOf({ name, rows, active }: Known, visible: VisibleLogs): GroupSummary | undefined {
     const { logs } = this.#parts.replica;
     const { logTable } = this.#parts.replica.state;
     const topicAt = ({ log }: CursorRow): string => topicOf(logTable.nameOf(log) ?? "");
-    const seats = attendance?.seats ?? [];
+    const assignedMembers = active?.assignedMembers ?? [];
     const used = new Set([
       ...rows.filter(({ commit }) => commit !== undefined).map(topicAt),
-      ...seats.flatMap(({ profile }) => profile.topics ?? []),
+      ...assignedMembers.flatMap(({ profile }) => profile.topics ?? []),
     ]);
     const shown = [...used]
       .filter((topic) => this.#parts.topics.logOf(topic, 0) !== undefined && visible.has(topic))
       .sort();
-    if (shown.length === 0 && (attendance === undefined || !visible.isWhole)) return undefined;
+    if (shown.length === 0 && (active === undefined || !visible.isWhole)) return undefined;
     const lags = new Map(shown.map((topic) => [topic, 0]));
     let [lag, deleted] = [0, 0];
     for (const row of rows) {
@@ -140,10 +140,16 @@ export class Groups {
       lag += unread.lag;
       deleted += unread.deleted ?? 0;
     }
-    const state =
-      attendance === undefined ? "empty" : attendance.isStable ? "stable" : "rebalancing";
+    const state = active === undefined ? "empty" : active.isStable ? "stable" : "rebalancing";
     const topics = Array.from(lags, ([topic, count]) => ({ topic, lag: count }));
-    return { name, state, memberCount: seats.length, lag, ...(deleted > 0 && { deleted }), topics };
+    return {
+      name,
+      state,
+      memberCount: assignedMembers.length,
+      lag,
+      ...(deleted > 0 && { deleted }),
+      topics,
+    };
   }
 
   #partitionsOf(group: string, topic: string): PartitionOffset[] {
@@ -167,10 +173,12 @@ type PartitionOffset = Omit<GroupPartition, "member">;
  * True if the caller may see the members. Kafka's clients have the same rule
  * (kafka/groups/group.ts).
  */
-function isOpenTo({ seats }: ActiveGroup, visible: VisibleLogs): boolean {
+function isOpenTo({ assignedMembers }: ActiveGroup, visible: VisibleLogs): boolean {
   return (
     visible.isWhole ||
-    seats.every(({ profile }) => profile.topics?.every(visible.has) ?? !profile.isUnlimited)
+    assignedMembers.every(
+      ({ profile }) => profile.topics?.every(visible.has) ?? !profile.isUnlimited,
+    )
   );
 }
 
@@ -179,13 +187,13 @@ function isOpenTo({ seats }: ActiveGroup, visible: VisibleLogs): boolean {
  * most once, so the answer stays small whatever the members have assigned.
  */
 function membersOf(
-  attendance: ActiveGroup | undefined,
+  active: ActiveGroup | undefined,
   partitionOffsets: readonly PartitionOffset[],
 ): { readonly members: GroupMember[]; readonly owners: ReadonlyMap<string, string> } {
   const free = new Set(partitionOffsets.map(({ log }) => log));
   const owners = new Map<string, string>();
-  let itemsLeft = attendance?.isStable === true ? assignedItemsMax : 0;
-  const members = (attendance?.seats ?? []).map(({ id, profile, assignment }) => {
+  let itemsLeft = active?.isStable === true ? assignedItemsMax : 0;
+  const members = (active?.assignedMembers ?? []).map(({ id, profile, assignment }) => {
     const assigned = [];
     const isReadable = itemsLeft > 0 && profile.topics !== undefined;
     for (const [topic, all] of isReadable ? assignedIn(assignment) : []) {

@@ -46,7 +46,7 @@ afterAll(async () => {
 
 showLogsOnFailure(() => cluster);
 
-function surroundings(stop = new AbortController()) {
+function context(stop = new AbortController()) {
   const printed: string[] = [];
   const shown: string[] = [];
   return {
@@ -103,7 +103,7 @@ async function fill(client: Client): Promise<void> {
 
 async function backUp(name: string, options: Partial<BackupOptions> = {}): Promise<BackupSummary> {
   const servers = cluster.nodes.map((node) => node.rpcAddr);
-  return backup({ file: join(directory, name), servers, ...options }, surroundings());
+  return backup({ file: join(directory, name), servers, ...options }, context());
 }
 
 /** Restores a backup to the directory of a new node, without starting the node. */
@@ -123,7 +123,7 @@ async function restoredNode(file: string): Promise<{
       advertiseRpcAddr: node.rpcAddr,
       advertiseHttpAddr: node.httpAddr,
     },
-    surroundings(),
+    context(),
   );
   return { restored, node, clusterId };
 }
@@ -232,7 +232,7 @@ describe("a backup of a cluster that is being written to", () => {
     const again = await backup(
       { file, servers },
       {
-        ...surroundings(stop),
+        ...context(stop),
         // Called while the copy is in progress.
         showProgress: () => {
           if (!isKilled) killing.push(victim.kill9());
@@ -260,7 +260,7 @@ test("logs are restored one by one into the same new cluster", async () => {
 
   const { restored, node } = await restoredNode("default.backup");
   const file = join(directory, "orders.backup");
-  await restore({ file, dataDir: node.dataDir, logName: "orders" }, surroundings());
+  await restore({ file, dataDir: node.dataDir, logName: "orders" }, context());
   expect((await inspectDirectory(node.dataDir)).faults).toEqual([]);
   node.start();
   await restored.untilVoters(1);
@@ -310,7 +310,7 @@ test("logs whose records have all expired keep their ends, also on a node that j
   for (const [name, files] of Object.entries({ whole: ["all"], single: ["default", "short"] })) {
     const dataDir = join(directory, name);
     for (const file of files) {
-      await restore({ file: join(directory, `expired-${file}`), dataDir }, surroundings());
+      await restore({ file: join(directory, `expired-${file}`), dataDir }, context());
     }
     const first = await started(name);
     const second = await started(`${name}-second`, [first.rpcAddr]);
@@ -330,7 +330,7 @@ test("logs whose records have all expired keep their ends, also on a node that j
 
 describe("backup", () => {
   test("prints one JSON object that describes the copy", async () => {
-    const around = surroundings();
+    const around = context();
     const file = join(directory, "json.backup");
     const servers = [cluster.node(0).rpcAddr];
     const summary = await backup({ file, servers, json: true }, around);
@@ -351,7 +351,7 @@ describe("backup", () => {
   });
 
   test("leaves no file if it's stopped", async () => {
-    const around = surroundings();
+    const around = context();
     const servers = cluster.nodes.map((node) => node.rpcAddr);
     const file = join(directory, "stopped.backup");
     const showProgress = (): void => around.stop.abort(new Error("asked to stop"));
@@ -387,16 +387,16 @@ describe("restore", () => {
     await backUp("good.backup");
     const { node } = await restoredNode("good.backup");
     const file = join(directory, "good.backup");
-    await expect(restore({ file, dataDir: node.dataDir }, surroundings())).rejects.toThrow(
+    await expect(restore({ file, dataDir: node.dataDir }, context())).rejects.toThrow(
       "is not empty",
     );
     const cut = join(directory, "cut.backup");
     writeFileSync(cut, readFileSync(file).subarray(0, -1));
     const dataDir = join(directory, "never");
-    await expect(restore({ file: cut, dataDir }, surroundings())).rejects.toThrow("cut short");
+    await expect(restore({ file: cut, dataDir }, context())).rejects.toThrow("cut short");
     expect(existsSync(dataDir)).toBe(false);
     const missing = join(directory, "missing");
-    await expect(restore({ file: missing, dataDir }, surroundings())).rejects.toThrow("no file");
+    await expect(restore({ file: missing, dataDir }, context())).rejects.toThrow("no file");
   });
 
   test("that is killed in the middle leaves a directory that a node refuses", async () => {

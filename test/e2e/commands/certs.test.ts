@@ -46,7 +46,7 @@ afterEach(() => {
 async function run(args: readonly string[], dir = directory) {
   const printed: string[] = [];
   const complained: string[] = [];
-  const surroundings = {
+  const context = {
     env: {},
     hostname: "here",
     version: "0",
@@ -54,7 +54,7 @@ async function run(args: readonly string[], dir = directory) {
     print: (line: string) => void printed.push(line),
     complain: (line: string) => void complained.push(line),
   } as unknown as ProcessContext;
-  const code = await runCommandLine(["certs", ...args, "--dir", dir], surroundings);
+  const code = await runCommandLine(["certs", ...args, "--dir", dir], context);
   return { code, text: printed.join("\n"), complaint: complained.join("\n") };
 }
 

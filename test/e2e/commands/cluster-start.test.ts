@@ -29,7 +29,7 @@ const never = new Promise<never>(() => undefined);
 
 /** Runs the command, and returns the flags that each node got, apart from its own addresses. */
 async function flagsOf(count: number, more: readonly string[] = []): Promise<string[]> {
-  const surroundings: Partial<ProcessContext> = {
+  const context: Partial<ProcessContext> = {
     env: {},
     hostname: "h",
     clock: new ManualClock(),
@@ -39,7 +39,7 @@ async function flagsOf(count: number, more: readonly string[] = []): Promise<str
     nodeProgram: ["echo"],
   };
   const args = ["cluster", "--data-dir", directory, "--nodes", String(count), ...more];
-  const code = await runCommandLine(args, surroundings as ProcessContext);
+  const code = await runCommandLine(args, context as ProcessContext);
   expect(code).toBe(exitCodes.couldNotRun);
   return Array.from({ length: count }, (_, at) => {
     const log = readFileSync(join(directory, `node-${String(at + 1)}`, "node.log"), "utf8");

@@ -38,13 +38,13 @@ afterEach(() => {
 async function run(...args: string[]) {
   const printed: string[] = [];
   const complained: string[] = [];
-  const surroundings = {
+  const context = {
     ...{ env: {}, hostname: "here", version: "0", clock: systemClock, isTerminal: false },
     readFile: (path: string) => readFileSync(path, "utf8"),
     print: (line: string) => void printed.push(line),
     complain: (line: string) => void complained.push(line),
   } as unknown as ProcessContext;
-  const code = await runCommandLine(args, surroundings);
+  const code = await runCommandLine(args, context);
   return { code, text: printed.join("\n"), complaint: complained.join("\n") };
 }
 

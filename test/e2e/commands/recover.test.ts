@@ -51,7 +51,7 @@ async function run(args: readonly string[], answer?: string, command = "recover"
   const printed: string[] = [];
   const complained: string[] = [];
   const asked: string[] = [];
-  const surroundings = {
+  const context = {
     env: {},
     hostname: "here",
     version: "0",
@@ -69,7 +69,7 @@ async function run(args: readonly string[], answer?: string, command = "recover"
           },
         }),
   } as unknown as ProcessContext;
-  const code = await runCommandLine([command, ...args], surroundings);
+  const code = await runCommandLine([command, ...args], context);
   return { code, printed, text: printed.join("\n"), complaint: complained.join("\n"), asked };
 }
 

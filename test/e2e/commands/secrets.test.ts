@@ -35,8 +35,8 @@ async function exitCodeOf(...[, args, env, ...more]: [...Case, ...string[]]): Pr
   let output = "";
   const print = (line: string): void => void (output += line);
   const readFile = (): string => JSON.stringify({ tlsKey: key });
-  const surroundings = { env, hostname: "h", version: "0", print, complain: print, readFile };
-  const code = await runCommandLine(args, surroundings as unknown as ProcessContext);
+  const context = { env, hostname: "h", version: "0", print, complain: print, readFile };
+  const code = await runCommandLine(args, context as unknown as ProcessContext);
   expect(output).not.toBe("");
   expect([...secrets, ...more].filter((secret) => output.includes(secret))).toEqual([]);
   return code;

@@ -18,8 +18,8 @@ export const carelessMutants: readonly Mutant[] = [
     rule: "R-L4",
     why: "a call shares the request of a plain one, and so is sent without its condition",
     file: "src/client/core/appends/backlog.ts",
-    find: "if (call.isAlone || call.terms.w",
-    replace: "if ((call.isAlone && call.terms.expectedOffset === undefined) || call.terms.w",
+    find: "if (call.isAlone || call.options.w",
+    replace: "if ((call.isAlone && call.options.expectedOffset === undefined) || call.options.w",
   },
   {
     name: "careless-commit-passes-an-unseen-failure",
@@ -74,7 +74,7 @@ export const carelessMutants: readonly Mutant[] = [
     file: "src/client/core/consumers/record-batcher.ts",
     find: "if (list.length === 0) {",
     replace:
-      "if (this.#progress !== undefined) this.#terms.onProgress(this.#progress); if (list.length === 0) {",
+      "if (this.#progress !== undefined) this.#options.onProgress(this.#progress); if (list.length === 0) {",
   },
   {
     name: "careless-chaining-outlives-its-stream",

@@ -50,8 +50,8 @@ export const pipelineMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "appends that may be in the log get new sequences, and are appended again",
     file: "src/client/core/appends/batches.ts",
-    find: "if (first !== this.#line[0] || first.delivery.mayBeApplied) return;",
-    replace: "if (first !== this.#line[0]) return;",
+    find: "if (first !== this.#queue[0] || first.delivery.mayBeApplied) return;",
+    replace: "if (first !== this.#queue[0]) return;",
   },
   {
     name: "pipeline-shared-append-ignores-earlier-calls",

@@ -23,5 +23,9 @@ export async function passBy(
   const tokens = new SignedTokens({ clock, logger: console, readKeys: async () => keySet });
   tokens.trust(access.rules.issuers);
   access.replace(access.rules, tokens);
-  return access.passOf({ token, caller: { ...plainCaller, isSecure: true }, keyedLog: "chats" });
+  return access.permissionsOf({
+    token,
+    caller: { ...plainCaller, isSecure: true },
+    keyedLog: "chats",
+  });
 }

@@ -41,7 +41,8 @@ function world() {
     renameSync(`${path}.new`, path);
     for (let count = 0; count < reads; count += 1) await watch.read();
   };
-  const scopeOf = async (token: string) => (await access.passOf({ token, caller })).find("read");
+  const scopeOf = async (token: string) =>
+    (await access.permissionsOf({ token, caller })).find("read");
   const findings = () => explainAccess({ id: "1", name: "a" }, watch.facts);
   return { directory, save, scopeOf, told, findings };
 }

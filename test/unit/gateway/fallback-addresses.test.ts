@@ -76,14 +76,14 @@ test("keeps a detour while its member doesn't answer", async () => {
   const { id, rpcAddr, advertised = "" } = world.member(1);
   world.kill(world.member(1));
   await clock.advance(3000);
-  expect(members.detours.to({ id, rpcAddr: advertised }).rpcAddr).toBe(rpcAddr);
+  expect(members.fallbacks.to({ id, rpcAddr: advertised }).rpcAddr).toBe(rpcAddr);
 });
 
 test("doesn't repeat a search at once", async () => {
   const { channels, members } = await begin([1]);
-  await members.detours.search();
+  await members.fallbacks.search();
   const resolve = vi.spyOn(channels, "resolve");
-  await members.detours.search();
+  await members.fallbacks.search();
   expect(resolve).not.toHaveBeenCalled();
 });
 
@@ -109,7 +109,7 @@ test("doesn't look for members that it has reached before, and names them as mis
   for (const at of [0, 1]) world.kill(world.member(at));
   world.member(2).leaderId = null;
   await clock.advance(3000);
-  expect(members.detours.addresses).toEqual([]);
+  expect(members.fallbacks.addresses).toEqual([]);
   expect(members.noLeader().message).toContain(
     "Missing: m1 at 10.0.0.1:8400, m2 at 10.0.0.2:8400.",
   );

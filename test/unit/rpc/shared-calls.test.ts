@@ -151,7 +151,7 @@ test.each([
   expect(await Promise.all([waiting, errorOf(settle())])).toMatchObject([{ code }, { code }]);
   held[1]?.answer();
   await started;
-  await until("the end of all visits", () => access.visits.size === 0);
+  await until("the end of all visits", () => access.contexts.size === 0);
 });
 
 test("a wait outlives the stream's token, if the caller has a newer one", async () => {

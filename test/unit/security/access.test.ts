@@ -29,7 +29,7 @@ function scopeIn(
   needed: Right,
   caller: Caller = { isSecure: false },
 ) {
-  return access.rules.passOf({ token: bearerOf(header), caller }).scopeOf(needed);
+  return access.rules.permissionsOf({ token: bearerOf(header), caller }).scopeOf(needed);
 }
 
 describe("a token", () => {

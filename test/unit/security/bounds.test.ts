@@ -51,17 +51,17 @@ const node = { ...entryOf("node"), right: "node" };
 const app = entryOf("app");
 
 test.each([false, true])(
-  "a visit is told of its revocation unless it's over: %s",
+  "an auth context is told of its revocation unless it's over: %s",
   async (isOver) => {
     const access = new Access({ tokens: [node, app] });
-    const visit = new AuthContext({ access }, "http", () => "");
-    await visit.identify({ token: app.token, caller });
-    visit.onRevoked = vi.fn();
-    visit.watch({ rights: ["read"] });
-    if (isOver) visit.end();
+    const auth = new AuthContext({ access }, "http", () => "");
+    await auth.identify({ token: app.token, caller });
+    auth.onRevoked = vi.fn();
+    auth.watch({ rights: ["read"] });
+    if (isOver) auth.end();
     access.replace(access.nextRules({ tokens: [node] }));
-    visit.review();
-    expect(visit.revoked?.code).toBe("unauthenticated");
-    expect(visit.onRevoked).toHaveBeenCalledTimes(isOver ? 0 : 1);
+    auth.review();
+    expect(auth.revoked?.code).toBe("unauthenticated");
+    expect(auth.onRevoked).toHaveBeenCalledTimes(isOver ? 0 : 1);
   },
 );

@@ -26,13 +26,13 @@ const contentOf = (entry: object = {}) => ({
   tokens: [node, { name: "app", right: "read", token, ...entry }],
 });
 
-async function visitOf(access: Access, proof = {}): Promise<AuthContext> {
-  const visit = new AuthContext({ access }, "http", () => "");
-  expect(visit.pass.find("read")).toBeUndefined();
-  await visit.identify({ token, caller, ...proof });
-  visit.onRevoked = vi.fn();
-  visit.watch({ rights: ["read"] });
-  return visit;
+async function authOf(access: Access, credentials = {}): Promise<AuthContext> {
+  const auth = new AuthContext({ access }, "http", () => "");
+  expect(auth.permissions.find("read")).toBeUndefined();
+  await auth.identify({ token, caller, ...credentials });
+  auth.onRevoked = vi.fn();
+  auth.watch({ rights: ["read"] });
+  return auth;
 }
 
 const names = ["a", "ab", "abc", "ac", "b", "ba"];
@@ -111,30 +111,30 @@ test.each<[object, object, string?, string?]>([
 ])("a change from %j to %j ends the visits that depend on it", async (from, to, ...ends) => {
   for (const takesRequests of [false, true]) {
     const access = new Access(contentOf(from));
-    const [visit, over] = [await visitOf(access), await visitOf(access)];
+    const [auth, over] = [await authOf(access), await authOf(access)];
     over.end();
-    const branch = visit.branch();
-    for (const one of [visit, branch, over])
+    const branch = auth.branch();
+    for (const one of [auth, branch, over])
       one?.watch({ rights: ["read", "write"], takesRequests });
     const { digest } = access.rules;
     access.replace(access.nextRules(contentOf(to)));
     expect(access.rules.digest).not.toBe(digest);
     access.replace(access.nextRules(contentOf(to)));
     const end = ends[Number(takesRequests)] ?? "stays";
-    expect([visit, branch].map((one) => one?.revoked?.code ?? "stays")).toEqual([end, end]);
-    expect(visit.onRevoked).toHaveBeenCalledTimes(Number(end !== "stays"));
-    expect([visit.branch() !== undefined, access.visits.has(over)]).toEqual([
+    expect([auth, branch].map((one) => one?.revoked?.code ?? "stays")).toEqual([end, end]);
+    expect(auth.onRevoked).toHaveBeenCalledTimes(Number(end !== "stays"));
+    expect([auth.branch() !== undefined, access.contexts.has(over)]).toEqual([
       end === "stays",
       false,
     ]);
   }
 });
 
-test("a right that a visit has gained can be lost again", async () => {
+test("a right that an auth context has gained can be lost again", async () => {
   const access = new Access(contentOf({ logs: ["a"] }));
-  const visit = await visitOf(access);
+  const auth = await authOf(access);
   for (const logs of [["a", "b"], ["a"]]) access.replace(access.nextRules(contentOf({ logs })));
-  expect(visit.revoked?.code).toBe(again);
+  expect(auth.revoked?.code).toBe(again);
 });
 
 test.each([
@@ -154,19 +154,19 @@ test.each([
 test("new rules still require TLS", async () => {
   const access = new Access(contentOf(), { requiresTls: true });
   access.replace(access.nextRules(contentOf()));
-  expect((await visitOf(access)).pass.refusal?.message).toContain("requires TLS");
+  expect((await authOf(access)).permissions.refusal?.message).toContain("requires TLS");
 });
 
-test("a visit takes one share of its owner, and gives it back once", async () => {
+test("an auth context takes one share of its owner, and gives it back once", async () => {
   const access = new Access(contentOf({ keys: ["a"] }));
   const [first, second, third] = await Promise.all([
-    visitOf(access),
-    visitOf(access),
-    visitOf(access),
+    authOf(access),
+    authOf(access),
+    authOf(access),
   ]);
-  const take = (visit: AuthContext) => visit.takeShare("streams", 20)?.code ?? "ok";
+  const take = (auth: AuthContext) => auth.takeShare("streams", 20)?.code ?? "ok";
   expect([first, first, second, third].map(take)).toEqual(["ok", "ok", "ok", "overloaded"]);
-  for (const visit of [first, first, third]) visit.end();
+  for (const auth of [first, first, third]) auth.end();
   take(third);
   expect([...access.shares.values()]).toEqual([1]);
   second.end();
@@ -188,7 +188,7 @@ function signedBy(issuer: string): SignedToken {
   };
 }
 
-/** A visit with a JWT, whose verifier answers as the test says. */
+/** An auth context with a JWT, whose verifier answers as the test says. */
 async function withJwt(issuer = "shop") {
   const pages = { name: "pages", right: "write", issuer: "shop", claims: {} };
   const content = { issuers: [shop], tokens: [...contentOf().tokens, pages] };
@@ -196,40 +196,40 @@ async function withJwt(issuer = "shop") {
   const signed = signedBy(issuer);
   const verify = vi.fn(async () => signed);
   access.replace(access.rules, { verify });
-  const proof = { token: "a.b.c", caller };
-  return { access, signed, verify, proof, visit: await visitOf(access, proof) };
+  const credentials = { token: "a.b.c", caller };
+  return { access, signed, verify, credentials, auth: await authOf(access, credentials) };
 }
 
 test("an entry gives nothing to the tokens of another issuer", async () => {
-  expect((await withJwt("other")).visit.pass.find("read")).toBeUndefined();
+  expect((await withJwt("other")).auth.permissions.find("read")).toBeUndefined();
 });
 
 test("a stream carries no new call once its token has expired", async () => {
-  const { visit, signed } = await withJwt();
+  const { auth, signed } = await withJwt();
   signed.untimely = () => refusal;
-  expect([visit.branch(), visit.revoked]).toEqual([undefined, refusal]);
+  expect([auth.branch(), auth.revoked]).toEqual([undefined, refusal]);
 });
 
 test("a stream carries no call while its token is checked again, and is watched after it", async () => {
-  const { access, visit, signed, verify } = await withJwt();
+  const { access, auth, signed, verify } = await withJwt();
   signed.isCurrent = () => false;
   verify.mockResolvedValue(signedBy("shop"));
-  expect(visit.branch()).toBeUndefined();
+  expect(auth.branch()).toBeUndefined();
   await turns();
-  expect(visit.branch()?.pass.name).toBe("pages:ann");
+  expect(auth.branch()?.permissions.name).toBe("pages:ann");
   access.replace(access.nextRules(contentOf()));
-  expect(visit.revoked?.code).toBe("unauthenticated");
+  expect(auth.revoked?.code).toBe("unauthenticated");
 });
 
 test("the late result for an earlier token doesn't replace the caller", async () => {
-  const { visit, proof } = await withJwt();
-  await Promise.all([visit.identify(proof), visit.identify({ token, caller })]);
-  expect(visit.pass.name).toBe("app");
+  const { auth, credentials } = await withJwt();
+  await Promise.all([auth.identify(credentials), auth.identify({ token, caller })]);
+  expect(auth.permissions.name).toBe("app");
 });
 
 test.each(["rules", "keys"])("%s that change during a token's check count", async (what) => {
-  const { access, signed, verify, proof } = await withJwt();
-  const finding = access.passOf(proof);
+  const { access, signed, verify, credentials } = await withJwt();
+  const finding = access.permissionsOf(credentials);
   verify.mockRejectedValue(refusal);
   if (what === "rules") access.replace(access.nextRules(contentOf()));
   else signed.isCurrent = () => false;
@@ -268,7 +268,7 @@ test.each<[object, object?]>([
 });
 
 test("a caller that is left with keys alone calls again, to take its share", async () => {
-  const { access, proof } = await withJwt();
+  const { access, credentials } = await withJwt();
   const entry = { right: "read", issuer: "shop", claims: {} };
   const load = (...more: object[]) => {
     const tokens = [node, { ...entry, name: "own", keys: ["k"] }, ...more];
@@ -277,14 +277,14 @@ test("a caller that is left with keys alone calls again, to take its share", asy
     });
   };
   load({ ...entry, name: "wide", logs: ["b"] });
-  const visit = await visitOf(access, { ...proof, keyedLog: "a" });
+  const auth = await authOf(access, { ...credentials, keyedLog: "a" });
   load();
-  expect(visit.revoked?.code).toBe(again);
+  expect(auth.revoked?.code).toBe(again);
 });
 
 test("a narrowed token can't be used for what shows all logs", async () => {
-  const { visit, signed } = await withJwt();
-  const check = () => visit.check((pass) => pass.refuseNarrowed());
+  const { auth, signed } = await withJwt();
+  const check = () => auth.check((pass) => pass.refuseNarrowed());
   check();
   Object.assign(signed, { narrowing: { right: "admin" } });
   expect(check).toThrow("is narrowed");
@@ -296,9 +296,9 @@ test("without enforce, a bad JWT passes, and the trail has the first refusal", a
   const info = vi.fn();
   const audit = new Audit({ info }, new ManualClock());
   for (const shown of [token, "a.b.c"]) {
-    const visit = new AuthContext({ access, audit }, "http", () => "");
-    await visit.identify({ token: shown, caller });
-    for (const log of "abc") visit.scopeOf("read").check(log);
+    const auth = new AuthContext({ access, audit }, "http", () => "");
+    await auth.identify({ token: shown, caller });
+    for (const log of "abc") auth.scopeOf("read").check(log);
   }
   expect(info.mock.calls.map(([line]) => line)).toMatchObject([
     { caller: "app", log: "b", result: "would-be-permission-denied" },

@@ -26,14 +26,14 @@ function world(...entries: object[]) {
     access.replace(rules, tokens);
   };
   load(...entries);
-  const visitOf = async (keyedLog?: string, claims = {}, proof = {}): Promise<AuthContext> => {
-    const visit = new AuthContext({ access }, "http", () => "");
+  const authOf = async (keyedLog?: string, claims = {}, credentials = {}): Promise<AuthContext> => {
+    const auth = new AuthContext({ access }, "http", () => "");
     const token = await shopToken({ sub: "ann", ...claims });
-    await visit.identify({ token, caller: plainCaller, keyedLog, ...proof });
-    visit.watch({ rights: ["read"] });
-    return visit;
+    await auth.identify({ token, caller: plainCaller, keyedLog, ...credentials });
+    auth.watch({ rights: ["read"] });
+    return auth;
   };
-  return { access, load, visitOf };
+  return { access, load, authOf };
 }
 
 test.each([
@@ -62,15 +62,15 @@ test("Kafka's port refuses a token whose entries all have keys", async () => {
 });
 
 test("each entry has its own logs and keys", async () => {
-  const { visitOf } = world(
+  const { authOf } = world(
     users,
     { ...reader, name: "bills", logs: ["bills", "news"], keys: ["all"] },
     { ...reader, name: "news", logs: ["news"] },
   );
-  expect((await visitOf("chats")).pass.keys).toEqual([ann]);
-  expect((await visitOf("bills")).pass.keys).toEqual([{ text: "all", isPrefix: false }]);
-  expect((await visitOf("news")).pass.keys).toBeUndefined();
-  expect((await visitOf()).pass.scopeOf("read").patterns).toEqual(["news"]);
+  expect((await authOf("chats")).permissions.keys).toEqual([ann]);
+  expect((await authOf("bills")).permissions.keys).toEqual([{ text: "all", isPrefix: false }]);
+  expect((await authOf("news")).permissions.keys).toBeUndefined();
+  expect((await authOf()).permissions.scopeOf("read").patterns).toEqual(["news"]);
 });
 
 test.each([
@@ -78,7 +78,7 @@ test.each([
   [{ keys: ["*"] }, [ann]],
   [{ keys: ["ann/7", "bob/*"] }, [{ text: "ann/7", isPrefix: false }]],
 ])("the claim %j can only narrow an entry's keys", async (proglog, keys) => {
-  expect((await world(users).visitOf("chats", { proglog })).pass.keys).toEqual(keys);
+  expect((await world(users).authOf("chats", { proglog })).permissions.keys).toEqual(keys);
 });
 
 test("a certificate adds nothing to a token whose entries all have keys", async () => {
@@ -88,14 +88,15 @@ test("a certificate adds nothing to a token whose entries all have keys", async 
   } as X509Certificate;
   const caller = { ...plainCaller, certificate };
   const fixed = { name: "fixed", right: "read", token: "a-token-for-one-key", keys: ["a"] };
-  const { visitOf } = world(
+  const { authOf } = world(
     users,
     fixed,
     { ...reader, name: "staff", scope: "staff" },
     { name: "proxy", right: "admin", certificate: "proxy" },
   );
-  const isAdmin = async (claims: object, proof = {}) =>
-    (await visitOf("chats", claims, { caller, ...proof })).pass.find("admin") !== undefined;
+  const isAdmin = async (claims: object, credentials = {}) =>
+    (await authOf("chats", claims, { caller, ...credentials })).permissions.find("admin") !==
+    undefined;
   expect(await isAdmin({ scope: "staff" })).toBe(true);
   for (const claims of [{}, { sub: undefined }, { scope: "staff", proglog: {} }])
     expect(await isAdmin(claims)).toBe(false);
@@ -103,9 +104,9 @@ test("a certificate adds nothing to a token whose entries all have keys", async 
 });
 
 test("a user's streams by key get a tenth, even beside an entry without keys", async () => {
-  const { visitOf } = world(users, { ...reader, name: "news", logs: ["news"] });
+  const { authOf } = world(users, { ...reader, name: "news", logs: ["news"] });
   const take = async (sub: string) =>
-    (await visitOf("chats", { sub })).takeShare("streams", 10)?.code;
+    (await authOf("chats", { sub })).takeShare("streams", 10)?.code;
   expect([await take("ann"), await take("bob"), await take("ann")]).toEqual([
     undefined,
     undefined,
@@ -119,8 +120,8 @@ test.each([
   [["{sub}/7"], ["{sub}/*"], undefined],
   [["{sub}/*"], undefined, undefined],
 ])("a change of keys from %j to %j ends a stream with %s", async (before, after, code) => {
-  const { visitOf, load } = world({ ...users, keys: before });
-  const visit = await visitOf("chats");
+  const { authOf, load } = world({ ...users, keys: before });
+  const auth = await authOf("chats");
   load({ ...users, keys: after });
-  expect(visit.revoked?.code).toBe(code);
+  expect(auth.revoked?.code).toBe(code);
 });

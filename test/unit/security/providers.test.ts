@@ -6,7 +6,7 @@ import { newKey } from "../../support/security/provider.js";
 
 const key = await newKey("key");
 const keySet = JSON.stringify({ keys: [key.jwk] });
-const passOf = async (provider: string, claims: object) =>
+const permissionsOf = async (provider: string, claims: object) =>
   passBy(sectionOf(provider), { token: await key.sign({ sub: "ann", ...claims }), keySet });
 
 test.each([
@@ -32,13 +32,13 @@ test.each([
     { scope: "orders/read orders/write" },
   ],
 ])("a token of %s gets a right only by its role", async (provider, login, role) => {
-  expect((await passOf(provider, login)).find("read")).toBeUndefined();
-  expect((await passOf(provider, { ...login, ...role })).scopeOf("write").patterns).toEqual([
+  expect((await permissionsOf(provider, login)).find("read")).toBeUndefined();
+  expect((await permissionsOf(provider, { ...login, ...role })).scopeOf("write").patterns).toEqual([
     "orders",
   ]);
 });
 
 test("a token of Supabase reads only its user's keys", async () => {
   const login = { iss: "https://PROJECT.supabase.co/auth/v1", aud: "authenticated" };
-  expect((await passOf("Supabase", login)).keys).toEqual([{ text: "ann/", isPrefix: true }]);
+  expect((await permissionsOf("Supabase", login)).keys).toEqual([{ text: "ann/", isPrefix: true }]);
 });

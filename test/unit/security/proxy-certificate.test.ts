@@ -29,7 +29,7 @@ test("a narrowed token gains nothing from the certificate", async () => {
   signed.trust(rules.issuers);
   access.replace(rules, signed);
   const rightsOf = async (claims: Parameters<typeof shopToken>[0]): Promise<string[]> => {
-    const pass = await access.passOf({ token: await shopToken(claims), caller });
+    const pass = await access.permissionsOf({ token: await shopToken(claims), caller });
     return (["read", "write", "admin"] as const).filter((right) => pass.find(right) !== undefined);
   };
   expect(await rightsOf({})).toEqual(["read", "write", "admin"]);

@@ -43,13 +43,13 @@ function world(entries: readonly object[] = [pages, staff], keys: readonly objec
     access.replace(rules, tokens);
   };
   load(entries);
-  const passOf = async (token: string | Promise<string>) =>
-    access.passOf({ token: await token, caller });
-  const visitOf = async (token: Promise<string>, takesRequests = false): Promise<AuthContext> => {
-    const visit = new AuthContext({ access }, "http", () => "");
-    await visit.identify({ token: await token, caller });
-    visit.watch({ rights: ["write"], takesRequests });
-    return visit;
+  const permissionsOf = async (token: string | Promise<string>) =>
+    access.permissionsOf({ token: await token, caller });
+  const authOf = async (token: Promise<string>, takesRequests = false): Promise<AuthContext> => {
+    const auth = new AuthContext({ access }, "http", () => "");
+    await auth.identify({ token: await token, caller });
+    auth.watch({ rights: ["write"], takesRequests });
+    return auth;
   };
   const pass = async (ms: number): Promise<void> => {
     await clock.advance(ms);
@@ -57,8 +57,9 @@ function world(entries: readonly object[] = [pages, staff], keys: readonly objec
     await clock.advance(0);
     access.review();
   };
-  const codeOf = async (token: Promise<string>) => (await passOf(token)).refusal?.code ?? "ok";
-  return { access, readKeys, warn, load, passOf, codeOf, visitOf, pass };
+  const codeOf = async (token: Promise<string>) =>
+    (await permissionsOf(token)).refusal?.code ?? "ok";
+  return { access, readKeys, warn, load, permissionsOf, codeOf, authOf, pass };
 }
 
 test.each<[string, string | Promise<string>]>([
@@ -91,7 +92,7 @@ test.each<[string, string | Promise<string>]>([
     { keys: "a" },
   ].map((proglog): [string, Promise<string>] => ['"proglog" claim', shopToken({ proglog })]),
 ])("refuses bad token %#: %s", async (why, token) => {
-  const found = await world().passOf(token);
+  const found = await world().permissionsOf(token);
   expect(found.find("read")).toBeUndefined();
   expect(found.refusal).toMatchObject({
     code: "unauthenticated",
@@ -108,12 +109,12 @@ test.each(["RS256", "RS512", "PS256", "PS384", "ES256", "ES384", "ES512", "EdDSA
 );
 
 test("entries match by all their claims and add up, and a fixed token may have dots", async () => {
-  const { passOf, codeOf } = world([
+  const { permissionsOf, codeOf } = world([
     { ...pages, name: "a", claims: { groups: "a", paid: true }, logs: ["a"] },
     { ...pages, name: "b", claims: { groups: "b" }, logs: ["b"] },
     { name: "dots", right: "read", token: "fixed.token.with-dots" },
   ]);
-  const both = await passOf(shopToken({ sub: "ann", groups: ["a", "b"], paid: true }));
+  const both = await permissionsOf(shopToken({ sub: "ann", groups: ["a", "b"], paid: true }));
   expect([both.name, both.scopeOf("write").patterns]).toEqual(["a,b:ann", ["a", "b"]]);
   for (const token of [
     shopToken({ groups: "a", paid: "true" }),
@@ -122,7 +123,7 @@ test("entries match by all their claims and add up, and a fixed token may have d
   ]) {
     expect(await codeOf(token)).toBe("unauthenticated");
   }
-  expect((await passOf("fixed.token.with-dots")).name).toBe("dots");
+  expect((await permissionsOf("fixed.token.with-dots")).name).toBe("dots");
 });
 
 test.each([
@@ -164,9 +165,9 @@ test("audienceClaim takes the place of aud", async () => {
 });
 
 test("audiences add up and share their keys, but one audience counts once", async () => {
-  const { load, passOf, readKeys } = world();
+  const { load, permissionsOf, readKeys } = world();
   const token = first.sign({ aud: ["proglog", "b"] });
-  expect((await passOf(token)).name).toBe("staff");
+  expect((await permissionsOf(token)).name).toBe("staff");
   const more = [
     { ...company, name: "twin" },
     { ...company, name: "b", audience: "b" },
@@ -174,20 +175,20 @@ test("audiences add up and share their keys, but one audience counts once", asyn
     { ...shop, name: "forged", issuer: "company", audience: "d" },
   ];
   load([staff, ...more.map(({ name }) => ({ ...staff, name, issuer: name }))], [company, ...more]);
-  expect((await passOf(token)).name).toBe("staff,b");
-  expect((await passOf(first.sign({ aud: ["c", "d"] }))).name).toBe("c");
+  expect((await permissionsOf(token)).name).toBe("staff,b");
+  expect((await permissionsOf(first.sign({ aud: ["c", "d"] }))).name).toBe("c");
   expect(readKeys).toHaveBeenCalledOnce();
 });
 
 test("a token with two audiences is put off while the keys for one are missing", async () => {
-  const { load, codeOf, passOf, readKeys, pass } = world();
+  const { load, codeOf, permissionsOf, readKeys, pass } = world();
   readKeys.mockRejectedValueOnce(new Error("ECONNREFUSED")).mockResolvedValueOnce("<html>");
   const other = { ...company, name: "b", audience: "b", jwks: "https://b.example/keys" };
   load([staff, { ...pages, issuer: "b" }], [company, other]);
   const token = first.sign({ aud: ["proglog", "b"] });
   expect([await codeOf(token), await codeOf(first.sign())]).toEqual(["unavailable", "ok"]);
   await pass(2000);
-  expect((await passOf(token)).name).toBe("pages,staff");
+  expect((await permissionsOf(token)).name).toBe("pages,staff");
 });
 
 test("missing keys don't matter if another issuer has the same audience", async () => {
@@ -201,14 +202,14 @@ test.each([
   ["the keys have no kid", [undefined, undefined], "second"],
   ["the keys have the same kid", ["same", "same"], "same"],
 ])("both keys of a rotation work if %s", async (_, ids, kid) => {
-  const { codeOf, passOf, pass } = world(
+  const { codeOf, permissionsOf, pass } = world(
     [staff],
     [first, second].map(({ jwk }, at) => ({ ...jwk, kid: ids[at] })),
   );
   await pass(0);
   for (const key of [first, second]) expect(await codeOf(key.sign({}, { kid }))).toBe("ok");
   expect(await codeOf((await newKey("third")).sign({}, { kid }))).toBe("unauthenticated");
-  const endless = await passOf(second.sign({ exp: undefined }, { kid }));
+  const endless = await permissionsOf(second.sign({ exp: undefined }, { kid }));
   expect(endless.refusal?.message).toContain("lacks the claim exp");
 });
 
@@ -241,12 +242,12 @@ test("an unknown key is refused only by keys that were read after its token came
 });
 
 test("an empty set withdraws the last key, and callers try again until it's back", async () => {
-  const { codeOf, visitOf, pass, readKeys } = world([{ ...staff, right: "write" }]);
+  const { codeOf, authOf, pass, readKeys } = world([{ ...staff, right: "write" }]);
   const token = first.sign();
-  const visit = await visitOf(token);
+  const auth = await authOf(token);
   readKeys.mockResolvedValue('{"keys":[]}');
   await pass(600_000);
-  await expect.poll(() => visit.revoked?.code).toBe("unavailable");
+  await expect.poll(() => auth.revoked?.code).toBe("unavailable");
   expect(await codeOf(token)).toBe("unavailable");
   readKeys.mockResolvedValue(JSON.stringify({ keys: [first.jwk] }));
   await pass(2000);
@@ -264,7 +265,7 @@ test("a narrowed token may do exactly what both its entry and its claim allow", 
   const grant = fc.record({ right: fc.constantFrom(...rights.slice(0, 3)), logs });
   await fc.assert(
     fc.asyncProperty(grant, grant, async (entry, proglog) => {
-      const found = await world([{ ...pages, ...entry }]).passOf(shopToken({ proglog }));
+      const found = await world([{ ...pages, ...entry }]).permissionsOf(shopToken({ proglog }));
       for (const [rank, needed] of rights.entries()) {
         for (const log of ["a", "a~1", "ab", "abc", "b", "c"]) {
           const allows = (one: typeof entry): boolean =>
@@ -355,19 +356,19 @@ test("without any keys, callers are told to try again", async () => {
 });
 
 test("an unknown key causes one fetch in 5 s, and only a withdrawn key ends visits", async () => {
-  const { codeOf, visitOf, readKeys, pass, access } = world([{ ...staff, right: "write" }]);
+  const { codeOf, authOf, readKeys, pass, access } = world([{ ...staff, right: "write" }]);
   const token = first.sign();
-  const old = await visitOf(token);
+  const old = await authOf(token);
   expect(await codeOf(second.sign())).toBe("unauthenticated");
   await pass(4999);
   for (const sub of ["b", "c"]) expect(await codeOf(second.sign({ sub }))).toBe("unavailable");
   expect(readKeys).toHaveBeenCalledTimes(2);
   readKeys.mockResolvedValue(JSON.stringify({ keys: [first.jwk, second.jwk] }));
   await pass(1);
-  const fresh = await visitOf(second.sign());
+  const fresh = await authOf(second.sign());
   readKeys.mockResolvedValue(JSON.stringify({ keys: [second.jwk] }));
   await pass(600_000);
-  await expect.poll(() => access.visits.size).toBe(2);
+  await expect.poll(() => access.contexts.size).toBe(2);
   expect([old.revoked?.code, fresh.revoked, await codeOf(token)]).toEqual([
     "unauthenticated",
     undefined,
@@ -396,34 +397,34 @@ test.each([
   "the change %j ends a call with %s, and a stream of requests with %s",
   async (change, ...codes) => {
     const entry = { ...pages, logs: ["a*"] };
-    const { visitOf, load } = world([entry]);
-    const visits = [await visitOf(shopToken()), await visitOf(shopToken(), true)];
+    const { authOf, load } = world([entry]);
+    const contexts = [await authOf(shopToken()), await authOf(shopToken(), true)];
     load([{ ...entry, ...change }]);
-    expect(visits.map(({ revoked }) => revoked?.code)).toEqual(codes);
+    expect(contexts.map(({ revoked }) => revoked?.code)).toEqual(codes);
   },
 );
 
-test("a visit is revoked once, 30 s after its token's end, and leaves nothing behind", async () => {
-  const { visitOf, pass, access } = world();
-  const visit = await visitOf(shopToken({ exp: now + 60, proglog: {} }));
-  visit.onRevoked = vi.fn();
-  visit.takeShare("streams", 10);
+test("an auth context is revoked once, 30 s after its token's end, and leaves nothing behind", async () => {
+  const { authOf, pass, access } = world();
+  const auth = await authOf(shopToken({ exp: now + 60, proglog: {} }));
+  auth.onRevoked = vi.fn();
+  auth.takeShare("streams", 10);
   await pass(89_999);
-  expect([visit.revoked, access.shares.size]).toEqual([undefined, 1]);
+  expect([auth.revoked, access.shares.size]).toEqual([undefined, 1]);
   await pass(1);
   await pass(1000);
-  expect(visit.onRevoked).toHaveBeenCalledOnce();
-  visit.end();
-  expect([access.visits.size, access.shares.size]).toEqual([0, 0]);
+  expect(auth.onRevoked).toHaveBeenCalledOnce();
+  auth.end();
+  expect([access.contexts.size, access.shares.size]).toEqual([0, 0]);
 });
 
 test("the trail has ten refusals a second and a count of the rest, but every change", async () => {
   const [clock, info] = [new ManualClock(), vi.fn()];
-  const visit = new AuthContext({ audit: new Audit({ info }, clock) }, "http", () => "");
-  const refuse = (): void => visit.noteFailure(new ProglogError("unauthenticated", "No."));
+  const auth = new AuthContext({ audit: new Audit({ info }, clock) }, "http", () => "");
+  const refuse = (): void => auth.noteFailure(new ProglogError("unauthenticated", "No."));
   for (let count = 0; count < 25; count += 1) refuse();
   const lost = async () => Promise.reject(new ProglogError("outcome-unknown", "Lost."));
-  await expect(visit.run("deleteLog", { log: "a" }, lost)).rejects.toThrow("Lost.");
+  await expect(auth.run("deleteLog", { log: "a" }, lost)).rejects.toThrow("Lost.");
   await clock.advance(1000);
   refuse();
   expect(info.mock.calls.slice(10)).toMatchObject([
@@ -435,17 +436,19 @@ test("the trail has ten refusals a second and a count of the rest, but every cha
 
 test("a deed that loses its right has one line, even in a flood of refusals", async () => {
   const [{ access, load }, info] = [world(), vi.fn()];
-  const visit = new AuthContext(
+  const auth = new AuthContext(
     { access, audit: new Audit({ info }, new ManualClock()) },
     "http",
     () => "",
   );
-  await visit.identify({ token: await shopToken(), caller });
-  visit.watch({ rights: ["write"] });
-  for (let count = 0; count < 10; count += 1) visit.note({ operation: "" }, "unauthenticated");
-  const deed = visit.audited(async () => new Promise((_, reject) => (visit.onRevoked = reject)));
+  await auth.identify({ token: await shopToken(), caller });
+  auth.watch({ rights: ["write"] });
+  for (let count = 0; count < 10; count += 1) auth.note({ operation: "" }, "unauthenticated");
+  const auditEvent = auth.audited(
+    async () => new Promise((_, reject) => (auth.onRevoked = reject)),
+  );
   load([]);
-  await deed.catch((error: unknown) => visit.noteFailure(error));
+  await auditEvent.catch((error: unknown) => auth.noteFailure(error));
   expect(info.mock.calls.slice(10)).toMatchObject([
     [{ caller: "pages", result: "revoked" }, "audit"],
   ]);
@@ -453,9 +456,9 @@ test("a deed that loses its right has one line, even in a flood of refusals", as
 
 test("a line of a series comes once a minute", async () => {
   const [clock, info] = [new ManualClock(), vi.fn()];
-  const visit = new AuthContext({ audit: new Audit({ info }, clock) }, "http", () => "");
+  const auth = new AuthContext({ audit: new Audit({ info }, clock) }, "http", () => "");
   for (let half = 0; half < 4; half += 1) {
-    visit.note({ operation: "read" }, "ok", "series");
+    auth.note({ operation: "read" }, "ok", "series");
     await clock.advance(30_000);
   }
   expect(info).toHaveBeenCalledTimes(2);
@@ -498,6 +501,6 @@ test.each([
 });
 
 test("a token is valid from 30 s before its start, and its subject may be a number", async () => {
-  const pass = await world().passOf(shopToken({ nbf: now + 30, sub: 7 }));
+  const pass = await world().permissionsOf(shopToken({ nbf: now + 30, sub: 7 }));
   expect([pass.refusal, pass.name]).toEqual([undefined, "pages:7"]);
 });

@@ -39,12 +39,12 @@ type Surroundings = Pick<ClusterParts, "self" | "clock" | "clusterId"> &
 /** The cluster service of a node, on a replica. */
 export function clusterOn(
   replica: Replica,
-  { peers, lastContact, clock, ...surroundings }: Surroundings,
+  { peers, lastContact, clock, ...context }: Surroundings,
 ): Cluster {
   return new Cluster({
     hearForming: () => undefined,
     history: new MembershipHistory(0),
-    ...surroundings,
+    ...context,
     replica,
     clock,
     peers: peers as PeerCalls,

@@ -40,7 +40,7 @@ interface Plan {
 
 export async function applyFile(plan: Plan, session: Session): Promise<number> {
   const { path, options, isJson } = plan;
-  const { output, surroundings } = session;
+  const { output, context } = session;
   const file = parseSettings(`file ${path}`, await textIn(path, session), dialect);
   const print = async (changes: readonly SpecChange[]): Promise<void> => {
     for (const line of isJson ? [JSON.stringify(changes)] : changes.flatMap(linesOf))
@@ -50,20 +50,20 @@ export async function applyFile(plan: Plan, session: Session): Promise<number> {
   const changes = await applyUntilStopped(file, plan, session, async ({ made, unsure, all }) => {
     await print(made);
     for (const change of unsure)
-      surroundings.complain(`Started, but not confirmed: ${titleOf(change)}.`);
-    surroundings.complain(`Stopped after ${made.length} of ${counted(all.length, "change")}.`);
+      context.complain(`Started, but not confirmed: ${titleOf(change)}.`);
+    context.complain(`Stopped after ${made.length} of ${counted(all.length, "change")}.`);
   });
   await print(changes);
   const count = counted(changes.length, "change");
-  if (changes.length === 0) surroundings.complain("Nothing changed: the cluster matches the file.");
-  else if (options.dryRun === true) surroundings.complain(`This dry run would make ${count}.`);
+  if (changes.length === 0) context.complain("Nothing changed: the cluster matches the file.");
+  else if (options.dryRun === true) context.complain(`This dry run would make ${count}.`);
   return exitCodes.done;
 }
 
 async function applyUntilStopped(
   { content, withLine }: SettingsFile,
   { path, options }: Plan,
-  { client, clock, timeoutMs, stopping, surroundings }: Session,
+  { client, clock, timeoutMs, stopping, context }: Session,
   onCutShort: Supervisor["onCutShort"],
 ): Promise<SpecChange[]> {
   stopping.throwIfAborted();
@@ -73,7 +73,7 @@ async function applyUntilStopped(
   const forget = onAbort(stopping, () => {
     timer = clock.setTimer(graceMs, () => late.abort(stopping.reason));
   });
-  const warn = (message: string): void => surroundings.complain(withFlags(message));
+  const warn = (message: string): void => context.complain(withFlags(message));
   const limited = { ...options, timeoutMs, signal: late.signal };
   const supervisor = { stopping, warn, onCutShort };
   try {
@@ -101,8 +101,8 @@ function placeIn(message: string): string {
 }
 
 /** @throws UsageError */
-async function textIn(path: string, { surroundings, stopping }: Session): Promise<string> {
-  const source = path === "-" ? surroundings.stdin : createReadStream(path);
+async function textIn(path: string, { context, stopping }: Session): Promise<string> {
+  const source = path === "-" ? context.stdin : createReadStream(path);
   const chunks: Buffer[] = [];
   let bytesLeft = mebibytesMax * 2 ** 20;
   try {

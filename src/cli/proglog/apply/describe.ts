@@ -33,7 +33,7 @@ const unmentioned = { ...logDefaults, ...newerQueueDefaults, paused: false };
 
 export async function describe(session: Session, isJson: boolean): Promise<number> {
   const { client, output, timeoutMs, stopping: signal } = session;
-  const { complain } = session.surroundings;
+  const { complain } = session.context;
   const limits = { timeoutMs, signal };
   const stored = new ClusterReader(partsOf(client).calls, limits);
   const written = (fields: Entries): object =>

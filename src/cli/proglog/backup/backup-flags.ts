@@ -70,7 +70,7 @@ export const backupCommand: ProglogCommand = {
     const options = { ...given, secrets, discovery, timeoutMs, logName };
     const output = {
       openOutput: () => outputOf(session),
-      syncOutput: session.surroundings.syncStdout,
+      syncOutput: session.context.syncStdout,
     };
     await backup(options, { ...contextOf(session), ...output });
     return exitCodes.done;
@@ -91,14 +91,14 @@ export const restoreCommand: ProglogCommand = {
   addFlags: (yargs) => yargs.options(restoreFlags),
   plan: (split) => async (session) => {
     const { restore, restoreOptions } = await import("./restore.js");
-    const { hostname } = session.surroundings;
+    const { hostname } = session.context;
     const openInput = (): AsyncIterable<Buffer> => inputOf(session);
     const options = restoreOptions(split);
-    const surroundings = { ...contextOf(session), hostname, openInput };
+    const context = { ...contextOf(session), hostname, openInput };
     if (isBucketAddress(options.file)) {
       const { bucketRestoreOptions, restoreBucket } = await import("../bucket/restore-bucket.js");
-      const all = bucketRestoreOptions(options, split, session.surroundings);
-      await restoreBucket(all, surroundings, session.timeoutMs);
+      const all = bucketRestoreOptions(options, split, session.context);
+      await restoreBucket(all, context, session.timeoutMs);
       return exitCodes.done;
     }
     const forBuckets = [
@@ -113,26 +113,26 @@ export const restoreCommand: ProglogCommand = {
     const stray = forBuckets.find((flag) => flag in split);
     if (stray !== undefined)
       throw new UsageError(`--${stray} is only for a restore from a bucket.`);
-    await restore(options, surroundings);
+    await restore(options, context);
     return exitCodes.done;
   },
 };
 
-function contextOf({ clock, output, stopping, surroundings }: Session): BackupContext {
-  const { random, writeError } = surroundings;
+function contextOf({ clock, output, stopping, context }: Session): BackupContext {
+  const { random, writeError } = context;
   return {
     clock,
     random,
     signal: stopping,
     print: (line) => void output.line(line),
     note: (line) => writeError(`${line}\n`),
-    showProgress: progressLine(surroundings),
+    showProgress: progressLine(context),
   };
 }
 
 /** Unlike other commands, a backup fails if its reader goes away. @throws UsageError */
-function outputOf({ output, stopping, surroundings }: Session): BackupSink {
-  if (Reflect.get(surroundings.stdout, "isTTY") === true) {
+function outputOf({ output, stopping, context }: Session): BackupSink {
+  if (Reflect.get(context.stdout, "isTTY") === true) {
     throw new UsageError("A backup can't go to a terminal; give a file name, or add a pipe.");
   }
   return async (bytes) => {
@@ -146,12 +146,12 @@ function outputOf({ output, stopping, surroundings }: Session): BackupSink {
 }
 
 /** @throws UsageError; the reason of the stop. */
-async function* inputOf({ stopping, surroundings }: Session): AsyncGenerator<Buffer> {
-  if (surroundings.terminals.stdin) {
+async function* inputOf({ stopping, context }: Session): AsyncGenerator<Buffer> {
+  if (context.terminals.stdin) {
     throw new UsageError("A backup can't come from a terminal; give a file name, or add a pipe.");
   }
   try {
-    yield* addAbortSignal(stopping, surroundings.stdin) as AsyncIterable<Buffer>;
+    yield* addAbortSignal(stopping, context.stdin) as AsyncIterable<Buffer>;
   } catch (error) {
     stopping.throwIfAborted();
     throw error;

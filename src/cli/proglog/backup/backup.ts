@@ -153,9 +153,9 @@ export async function backup(options: BackupOptions, context: CopyContext): Prom
   const progress = new BackupProgress(clock, showProgress);
   try {
     const clusterId = await clusterIdOf(source, options, clock);
-    const taker = file === pipeName ? "the pipe's reader" : "the disk";
+    const destination = file === pipeName ? "the pipe's reader" : "the disk";
     progress.onStall(() =>
-      note(`Waiting for a node to send records, or for ${taker} to take them.`),
+      note(`Waiting for a node to send records, or for ${destination} to take them.`),
     );
     const copying = { ...context, options, source, target, progress, clusterId };
     const saved = await (all === true ? saveCluster(copying) : saveLog(copying));

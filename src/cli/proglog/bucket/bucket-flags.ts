@@ -46,7 +46,7 @@ export const bucketCommand: ProglogCommand = {
       const { runLeaderTask } = await import("./leader-tasks.js");
       return runLeaderTask(action, split, session);
     }
-    const options = bucketOptions(split, session.surroundings.env);
+    const options = bucketOptions(split, session.context.env);
     const { runBucket } = await import("./bucket.js");
     return runBucket(options, session);
   },

@@ -30,7 +30,7 @@ import type { BucketOptions } from "./bucket-options.js";
 /** Even an idle cluster writes a base each day. */
 const aliveMs = bucketLimits.baseMs + 60 * 60_000;
 
-type BucketSession = Pick<Session, "clock" | "output" | "stopping" | "surroundings" | "timeoutMs">;
+type BucketSession = Pick<Session, "clock" | "output" | "stopping" | "context" | "timeoutMs">;
 
 interface Run extends BucketOptions {
   readonly session: BucketSession;
@@ -52,18 +52,18 @@ export async function runBucket(
   session: BucketSession,
   given?: Bucket,
 ): Promise<number> {
-  const { clock, output, stopping: signal, surroundings } = session;
+  const { clock, output, stopping: signal, context } = session;
   const bucket = given ?? (await openBucket(options.place));
-  const { random } = surroundings;
+  const { random } = context;
   const calls = new BucketCalls({
     bucket,
     clock,
     random,
     signal,
     firstPatienceMs: session.timeoutMs,
-    onWait: surroundings.complain,
+    onWait: context.complain,
   });
-  const progress = new BackupProgress(clock, progressLine(surroundings));
+  const progress = new BackupProgress(clock, progressLine(context));
   const running = { list, check, forget }[options.action]({ ...options, session, calls, progress });
   const [result, lines, code = exitCodes.done] = await running.finally(() => progress.end());
   for (const line of options.json ? [JSON.stringify(result)] : lines.map(escapeLine)) {
@@ -80,7 +80,7 @@ async function list(run: Run): Promise<Result> {
   const { calls, session } = run;
   const found: ClusterDescription[] = [];
   for (const id of await clustersOf(run)) found.push(await describeCluster(calls, id));
-  if (found.length === 0) session.surroundings.complain(`${calls.address} has no cluster.`);
+  if (found.length === 0) session.context.complain(`${calls.address} has no cluster.`);
   return [found.map(jsonOf), found.flatMap(linesOf)];
 }
 
@@ -180,7 +180,7 @@ async function forget(run: Run): Promise<Result> {
   const clusterId = await chooseCluster(calls, run.clusterId);
   if (run.isForced !== true) await checkUnneeded(calls, clusterId);
   const cluster = await describeCluster(calls, clusterId);
-  const note = (line: string): void => session.surroundings.writeError(`${line}\n`);
+  const note = (line: string): void => session.context.writeError(`${line}\n`);
   const { newestMs } = cluster;
   if (newestMs !== undefined && session.clock.wallNow() - newestMs < aliveMs) {
     const loss = "It would lose its backup, and the records that are only in the bucket.";
@@ -210,13 +210,13 @@ async function checkUnneeded(calls: BucketCalls, clusterId: string): Promise<voi
 
 /** @throws UsageError unless someone types the id of the cluster. */
 async function confirm(session: BucketSession, cluster: ClusterDescription): Promise<void> {
-  const { surroundings, stopping: signal } = session;
-  if (!surroundings.terminals.stdin) {
+  const { context, stopping: signal } = session;
+  if (!context.terminals.stdin) {
     throw new UsageError("This needs a confirmation. Run it in a terminal, or add --yes.");
   }
   const question = "All of this will be deleted. To continue, type the cluster's id: ";
-  surroundings.writeError([...linesOf(cluster), question].join("\n"));
-  const lines = createInterface({ input: surroundings.stdin, signal });
+  context.writeError([...linesOf(cluster), question].join("\n"));
+  const lines = createInterface({ input: context.stdin, signal });
   const answer = await lines[Symbol.asyncIterator]().next();
   lines.close();
   signal.throwIfAborted();

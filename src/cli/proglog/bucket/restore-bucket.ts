@@ -137,10 +137,10 @@ function* notesOf(
   if (restored.fork !== undefined) {
     yield `In the backup, ${forkText(restored.fork)}. The longer history was restored.`;
   }
-  if (restored.rival !== undefined) {
+  if (restored.foreignMarker !== undefined) {
     yield (
-      `This may be a copy's history: ${foreignMarkerText(restored.rival)} ` +
-      `(${restored.rival.key}). ` +
+      `This may be a copy's history: ${foreignMarkerText(restored.foreignMarker)} ` +
+      `(${restored.foreignMarker.key}). ` +
       "Check the newest records, or restore with an --until before the copy started."
     );
   }

@@ -96,7 +96,7 @@ async function add(rpcAddr: string, isJsonPrinted: boolean, session: Session): P
   const isKnown = members.some((known) => known.id === id && known.rpcAddr === member.rpcAddr);
   const text = `${isKnown ? "kept" : "added"} ${name} (${id})`;
   await output.line(isJsonPrinted ? JSON.stringify(member) : text);
-  if (isKnown) session.surroundings.complain(`Nothing changed: ${name} is already a member.`);
+  if (isKnown) session.context.complain(`Nothing changed: ${name} is already a member.`);
   return exitCodes.done;
 }
 
@@ -111,7 +111,7 @@ async function change(
   const find = type === "remove" ? leavingNamed : memberNamed;
   const found = find(members, called);
   const { id, name, rpcAddr, httpAddr } = found;
-  if (type === "remove") session.surroundings.complain(removalNote(found));
+  if (type === "remove") session.context.complain(removalNote(found));
   const { cluster } = client;
   if (type === "remove") await cluster.removeMember(id, options);
   else if (type === "promote") await cluster.promoteMember(id, options);

@@ -21,7 +21,7 @@ export async function acceptDamage(
     if ((await search(log, flags, session)).kept.length > 0) hasKept = true;
   }
   if (!hasKept) return exitCodes.done;
-  session.surroundings.complain(
+  session.context.complain(
     "Some records were kept, because they may not be lost. To give them up, add --force.",
   );
   return exitCodes.couldNot;
@@ -32,10 +32,10 @@ async function search(
   { isJsonPrinted, ...asked }: Flags,
   session: Session,
 ): Promise<DamageReport> {
-  const { client, timeoutMs, stopping: signal, output, surroundings } = session;
+  const { client, timeoutMs, stopping: signal, output, context } = session;
   const told: { last?: DamageReport } = {};
   const percent = (): number => Math.floor((told.last?.progress ?? 0) * 100);
-  const progress = new Progress(surroundings, () => `${percent()} % of ${log} read`);
+  const progress = new Progress(context, () => `${percent()} % of ${log} read`);
   progress.start();
   try {
     const onProgress = (report: DamageReport): DamageReport => (told.last = report);
@@ -53,9 +53,8 @@ async function search(
     if (last !== undefined) {
       if (isJsonPrinted) await output.line(JSON.stringify({ log, ...last }));
       else for (const line of linesOf(last, asked.dryRun)) await output.line(`${log}: ${line}`);
-      for (const note of last.notes) surroundings.complain(note);
-      if (signal.aborted && !last.isDone)
-        surroundings.complain("The search stops within 15 seconds.");
+      for (const note of last.notes) context.complain(note);
+      if (signal.aborted && !last.isDone) context.complain("The search stops within 15 seconds.");
     }
   }
 }

@@ -66,14 +66,14 @@ function planOf(split: SplitArguments): BenchPlan {
 
 async function bench(plan: BenchPlan, session: Session): Promise<number> {
   const { records, size, isJsonPrinted } = plan;
-  const { client, output, stopping, clock, surroundings, timeoutMs } = session;
+  const { client, output, stopping, clock, context, timeoutMs } = session;
   // Connect first, so that connecting isn't part of the measurement.
   await client.status({ timeoutMs, signal: stopping });
   const bytes = `${String(records)} records of ${String(size)} bytes`;
-  surroundings.complain(`Appending ${bytes} to the log; they stay in it.`);
+  context.complain(`Appending ${bytes} to the log; they stay in it.`);
   const latencies = new Float64Array(records);
   let acknowledged = 0;
-  const progress = new Progress(surroundings, () => `${String(acknowledged)} records acknowledged`);
+  const progress = new Progress(context, () => `${String(acknowledged)} records acknowledged`);
   progress.start();
   let next = 0;
   let failure: { readonly error: unknown } | undefined;
@@ -97,7 +97,7 @@ async function bench(plan: BenchPlan, session: Session): Promise<number> {
   const seconds = (clock.now() - startMs) / 1000;
   if (failure !== undefined) throw failure.error;
   if (acknowledged < records) {
-    surroundings.complain(`Stopped by a signal: ${String(acknowledged)} records are in the log.`);
+    context.complain(`Stopped by a signal: ${String(acknowledged)} records are in the log.`);
     return exitCodes.interrupted;
   }
   const result = resultOf(plan, seconds, latencies.sort());

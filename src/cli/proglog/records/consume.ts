@@ -194,11 +194,11 @@ class Consumption {
   #committed: Promise<void> | undefined;
 
   constructor(plan: ConsumePlan, session: Session) {
-    const { clock, timeoutMs, stopping, output, surroundings } = session;
+    const { clock, timeoutMs, stopping, output, context } = session;
     this.#plan = plan;
     this.#session = session;
     this.#stallTimeout = new StallTimeout(clock, timeoutMs);
-    this.#progress = new Progress(surroundings, () => this.#progressText());
+    this.#progress = new Progress(context, () => this.#progressText());
     this.#signal = AbortSignal.any([stopping, output.gone, this.#stallTimeout.over]);
   }
 
@@ -229,14 +229,14 @@ class Consumption {
   }
 
   async #print(): Promise<void> {
-    const { output, surroundings } = this.#session;
+    const { output, context } = this.#session;
     const { follow, exclusive, cursor, search, form, limit } = this.#plan;
     // With `exclusive`, the wait for the cursor must not count towards the timeout. So only the
     // client's own timeout applies, which starts after that wait.
     if (!follow && !exclusive) this.#stallTimeout.start();
     const tellIfNew = await lookAtCursor(this.#plan, this.#session, this.#signal);
     // Output that doesn't go to a file may reach the same terminal as the progress.
-    const isToFile = surroundings.syncStdout !== undefined;
+    const isToFile = context.syncStdout !== undefined;
     const showsProgress = isToFile || search !== undefined;
     if (showsProgress && !follow && cursor === undefined) this.#progress.start();
     for await (const { record, at } of this.#records()) {
@@ -268,7 +268,7 @@ class Consumption {
     if (limit !== 1 || (search ?? topic ?? cursor) !== undefined) return;
     const [from] = places?.(1, 0) ?? [];
     if (typeof from !== "number" || from < 0 || offset <= from) return;
-    const { complain } = this.#session.surroundings;
+    const { complain } = this.#session.context;
     complain(`The record at offset ${from} was removed. This is the next one, at ${offset}.`);
   }
 
@@ -315,7 +315,7 @@ class Consumption {
 
   /** A range lacks the keys whose records compaction has replaced with ones beyond its end. */
   async #tellIfCompacted(): Promise<void> {
-    const { logName, timeoutMs, surroundings } = this.#session;
+    const { logName, timeoutMs, context } = this.#session;
     const { topic = logName, consistency, limit } = this.#plan;
     const cut = this.#ranges.filter(({ hasOwnEnd }) => hasOwnEnd === true);
     if (cut.length === 0 || this.#count >= limit) return;
@@ -326,7 +326,7 @@ class Consumption {
       return now !== undefined && bounds !== undefined && mayLackKeys(now, bounds.end);
     };
     if (!cut.some(isInDoubt)) return;
-    surroundings.complain("The log is compacted, so keys with a later record may be missing.");
+    context.complain("The log is compacted, so keys with a later record may be missing.");
   }
 
   /** Without a word, a search that finds nothing would look like one that hasn't run. */
@@ -335,7 +335,7 @@ class Consumption {
     if (search === undefined || cursor !== undefined || follow || this.#count > 0) return;
     const { all } = countsOf(this.#ranges);
     const few = all === 0 ? "There are no records to search." : "The only record doesn't match.";
-    const { complain } = this.#session.surroundings;
+    const { complain } = this.#session.context;
     const many =
       this.#unit === "records" ? `None of ${all} records` : `No record in ${all} offsets`;
     complain(all < 2 ? few : `${many} matches.`);
@@ -349,7 +349,7 @@ class Consumption {
 
   #tellHowToContinue(): void {
     const { search, cursor, follow, to, topic } = this.#plan;
-    const { surroundings, output, stopping } = this.#session;
+    const { context, output, stopping } = this.#session;
     // If the reader has gone, it isn't known which records it has got.
     if (cursor !== undefined || follow || output.gone.aborted) return;
     const { passed, all } = countsOf(this.#ranges);
@@ -360,7 +360,7 @@ class Consumption {
       search === undefined
         ? `${this.#count} records`
         : `searching ${passed} of ${all} ${this.#unit}`;
-    surroundings.complain(`Stopped after ${done}. To continue, use ${flags}`);
+    context.complain(`Stopped after ${done}. To continue, use ${flags}`);
   }
 }
 
@@ -374,7 +374,7 @@ async function rangesOf(
   session: Session,
   signal: AbortSignal,
 ): Promise<readonly Range[]> {
-  const { client, logName, clock, timeoutMs, surroundings } = session;
+  const { client, logName, clock, timeoutMs, context } = session;
   const { topic, search, cursor, follow, consistency } = plan;
   const [deadlineMs, nowMs] = [clock.now() + timeoutMs, clock.wallNow()];
   await client.status({ timeoutMs, signal });
@@ -399,7 +399,7 @@ async function rangesOf(
     const advice = `This reads only partition 0; --topic ${logName} reads all of them.`;
     await warnOfPartitions({ ...session, timeoutMs: waitMs }, advice);
   } else if (names.length > 1) {
-    surroundings.complain(`Reading all ${names.length} partitions of the topic ${topic}.`);
+    context.complain(`Reading all ${names.length} partitions of the topic ${topic}.`);
   }
   const isCounted = search !== undefined && cursor === undefined && !follow;
   const isBounded = isCounted || (topic ?? tos) !== undefined;
@@ -425,7 +425,7 @@ async function rangesOf(
  */
 async function lookAtCursor(
   { cursor, exclusive }: ConsumePlan,
-  { client, logName, timeoutMs, surroundings }: Session,
+  { client, logName, timeoutMs, context }: Session,
   signal: AbortSignal,
 ): Promise<() => void> {
   if (cursor === undefined) return () => undefined;
@@ -434,11 +434,11 @@ async function lookAtCursor(
   const cursors = await (exclusive ? listing : listing.catch(() => undefined));
   const known = cursors?.find(({ name }) => name === cursor);
   if (exclusive && typeof known?.holder === "string") {
-    surroundings.complain(`Waiting until ${known.holder} releases the cursor ${cursor}.`);
+    context.complain(`Waiting until ${known.holder} releases the cursor ${cursor}.`);
   }
   let isNew = cursors !== undefined && known === undefined;
   return () => {
-    if (isNew) surroundings.complain(`The cursor ${cursor} was created at the start of the log.`);
+    if (isNew) context.complain(`The cursor ${cursor} was created at the start of the log.`);
     isNew = false;
   };
 }

@@ -99,7 +99,7 @@ interface ErasePlan {
 }
 
 async function erase({ key, waits, isJson }: ErasePlan, session: Session): Promise<number> {
-  const { client, logName, timeoutMs, stopping: signal, output, surroundings } = session;
+  const { client, logName, timeoutMs, stopping: signal, output, context } = session;
   // Loading the client's code at the start would slow down the help.
   const { calls } = (await import("../../../client/core/log-base.js")).partsOf(client);
   const options = { timeoutMs, signal };
@@ -107,13 +107,13 @@ async function erase({ key, waits, isJson }: ErasePlan, session: Session): Promi
     calls.ask("findLog", { log: logName }, limits),
   );
   let erasure = await client.log(logName).erase(key, options);
-  for (const note of notesOn(log)) surroundings.complain(note);
+  for (const note of notesOn(log)) context.complain(note);
   const later = `To see its state, run proglog erasures --log ${logName}`;
   try {
     if (waits) erasure = await untilDone(erasure, { calls, log }, session);
-    else surroundings.complain(later);
+    else context.complain(later);
   } catch (error) {
-    if (signal.aborted) surroundings.complain(`The erasure ${erasure.offset} continues. ${later}`);
+    if (signal.aborted) context.complain(`The erasure ${erasure.offset} continues. ${later}`);
     throw error;
   }
   const { offset, state } = erasure;
@@ -142,10 +142,10 @@ interface Watched {
 
 /** Tells each change. The wait can take days, so it outlasts a cluster that is down for a while. */
 async function untilDone(started: Erasure, watched: Watched, session: Session): Promise<Erasure> {
-  const { clock, stopping, surroundings } = session;
+  const { clock, stopping, context } = session;
   let told = "";
   const tell = (text: string): void => {
-    if (text !== told) surroundings.complain(escapeLine(text));
+    if (text !== told) context.complain(escapeLine(text));
     told = text;
   };
   let erasure = started;

@@ -42,13 +42,13 @@ export async function logsWithHoles(
  * @param advice What follows the number of partitions in the message.
  */
 export async function warnOfPartitions(session: Session, advice: string): Promise<void> {
-  const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
+  const { client, logName, timeoutMs, stopping: signal, context } = session;
   // The default log can't have more, and the name of a later partition says what it is.
   if (logName === "default" || topicOf(logName) !== logName) return;
   try {
     const { length } = await client.logs({ prefix: `${logName}~`, timeoutMs, signal });
     if (length === 0) return;
-    surroundings.complain(`The topic ${logName} has ${length + 1} partitions. ${advice}`);
+    context.complain(`The topic ${logName} has ${length + 1} partitions. ${advice}`);
   } catch (error) {
     // The command may still work: without a leader, or without permission to list logs.
     if (!(error instanceof ProglogError)) throw error;

@@ -188,7 +188,7 @@ class Production {
   }
 
   async run(): Promise<number> {
-    const { surroundings, output, logName } = this.#session;
+    const { context, output, logName } = this.#session;
     const { client, stopping, timeoutMs } = this.#session;
     // Before reading any input, check that a node answers and that the log exists. Otherwise, the
     // command would consume input that it can't append.
@@ -196,9 +196,9 @@ class Production {
     if (this.#log !== client) await this.#log.endOffset({ timeoutMs, signal: stopping });
     const advice = `These records go to partition 0; --log ${logName}~1 names the next one.`;
     await warnOfPartitions(this.#session, advice);
-    const isInputTyped = this.#isFromInput && surroundings.terminals.stdin;
-    if (isInputTyped) surroundings.complain("Type one record on each line. Ctrl-D ends the input.");
-    const progress = new Progress(surroundings, () => {
+    const isInputTyped = this.#isFromInput && context.terminals.stdin;
+    if (isInputTyped) context.complain("Type one record on each line. Ctrl-D ends the input.");
+    const progress = new Progress(context, () => {
       return `${this.#stored.count} records acknowledged`;
     });
     if (this.#isFromInput && !isInputTyped) progress.start();
@@ -253,7 +253,7 @@ class Production {
     }
     if (isJsonPrinted && !this.#isHinted && looksLikeJson(value)) {
       this.#isHinted = true;
-      this.#session.surroundings.complain(
+      this.#session.context.complain(
         "--json only changes the output. To store values as JSON, use --value-json.",
       );
     }
@@ -273,8 +273,8 @@ class Production {
       yield this.#plan.values;
       return;
     }
-    const { surroundings, stopping } = this.#session;
-    const { stdin } = surroundings;
+    const { context, stopping } = this.#session;
+    const { stdin } = context;
     const stop = (): void => void stdin.destroy();
     this.#stopReading = stop;
     stopping.addEventListener("abort", stop, { once: true });
@@ -309,7 +309,7 @@ class Production {
     const queue = this.#log.queue(unique, { create: false });
     const added = await queue.add(value, { key, headers, ...jobOptions, unique: true });
     if (added.duplicate && !this.#plan.isJsonPrinted)
-      this.#session.surroundings.complain("Nothing was added: the key already has this job.");
+      this.#session.context.complain("Nothing was added: the key already has this job.");
     return added;
   }
 
@@ -341,7 +341,7 @@ class Production {
 
   /** Prints what happened to all records, and returns the exit code. */
   #conclude(): number {
-    const { complain } = this.#session.surroundings;
+    const { complain } = this.#session.context;
     const failure = this.#writer.failure ?? this.#badInput;
     const what = this.#isFromInput ? "line" : "value";
     const acknowledged = this.#storedText();

@@ -137,10 +137,13 @@ function groupLines(group: GroupDescription): string[] {
       ...[one.lag, one.deleted, one.movedAt, one.member],
     ]),
   );
-  const seats = tableLines([["MEMBER", "INSTANCE", "HOST", "PARTITIONS"], ...members.map(rowOf)]);
+  const memberLines = tableLines([
+    ["MEMBER", "INSTANCE", "HOST", "PARTITIONS"],
+    ...members.map(rowOf),
+  ]);
   return [
     ...summary,
-    ...(members.length > 0 ? ["", ...seats] : []),
+    ...(members.length > 0 ? ["", ...memberLines] : []),
     ...(partitions.length > 0 ? ["", ...places] : []),
   ];
 }

@@ -43,11 +43,11 @@ function othersText(topic: string, count: number): string {
 
 /** Call this after a command has used the log of `--log`. */
 export async function notePartition(session: Session, advice = ""): Promise<void> {
-  const { logName: log, surroundings } = session;
+  const { logName: log, context } = session;
   const count = mayHaveOthers(log) ? ((await countsOf(session, log)).get(log) ?? 1) : 1;
   if (count === 1) return;
   const what = `This covers only partition 0 of the topic ${log}, which has ${count}.`;
-  surroundings.complain(`${what} ${othersText(log, count)} ${advice}`.trimEnd());
+  context.complain(`${what} ${othersText(log, count)} ${advice}`.trimEnd());
 }
 
 /** Call this after a command has listed the queues of all logs. */
@@ -58,10 +58,10 @@ export async function noteQueues(session: Session, queues: readonly QueueStatus[
   const partial = queuesOnFirstPartition(queues, countOf);
   for (const { log, name } of partial.slice(0, notesMax)) {
     const what = `The queue ${name} covers only partition 0 of the topic ${log}`;
-    session.surroundings.complain(
+    session.context.complain(
       `${what}, which has ${countOf(log)}. ${othersText(log, countOf(log))}`,
     );
   }
   const rest = partial.length - notesMax;
-  if (rest > 0) session.surroundings.complain(`The same is true of ${rest} more.`);
+  if (rest > 0) session.context.complain(`The same is true of ${rest} more.`);
 }

@@ -23,7 +23,7 @@ export function printCommand<Answer>(
   linesOf: (answer: Answer) => readonly string[],
 ): RunCommand {
   return async (session) => {
-    const { client, timeoutMs, stopping: signal, output, surroundings } = session;
+    const { client, timeoutMs, stopping: signal, output, context } = session;
     // Loading the client's code at the start would slow down the help.
     const { TopicCalls: Calls } = await import("../../../client/core/topics.js");
     let answer: Answer;
@@ -31,7 +31,7 @@ export function printCommand<Answer>(
       answer = await ask(new Calls(client, { timeoutMs, signal }), session);
     } catch (error) {
       if (!(error instanceof ProglogError)) throw error;
-      surroundings.complain(escapeLine(errorLineOf(error, remedies)));
+      context.complain(escapeLine(errorLineOf(error, remedies)));
       return exitCodeOf(error);
     }
     for (const line of isJson ? [JSON.stringify(answer)] : linesOf(answer)) {

@@ -144,13 +144,11 @@ export class Program {
  * `--token "$SECRET"` leaves the token in a variable of any name, and `sudo` and `npm` copy the
  * whole command line into one.
  */
-function withoutSecrets({ surroundings, secrets: { token, tlsKey } }: Session): NodeJS.ProcessEnv {
+function withoutSecrets({ context, secrets: { token, tlsKey } }: Session): NodeJS.ProcessEnv {
   // A short text could be part of any value by chance.
   const hasToken = (value: string): boolean =>
     token === value || (typeof token === "string" && token.length >= 16 && value.includes(token));
   const isSecret = (name: string, value = ""): boolean =>
     /^PROGLOG_(?:TOKEN|TLS_KEY|TLS_CERT)$/i.test(name) || hasToken(value) || value === tlsKey;
-  return Object.fromEntries(
-    Object.entries(surroundings.env).filter((entry) => !isSecret(...entry)),
-  );
+  return Object.fromEntries(Object.entries(context.env).filter((entry) => !isSecret(...entry)));
 }

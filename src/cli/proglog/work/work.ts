@@ -51,11 +51,11 @@ function planOf(name: string, split: SplitArguments) {
 
 async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<number> {
   const { name, words, concurrency = 1, timeoutMs, graceMs, results } = plan;
-  const { client, logName, stopping, surroundings } = session;
+  const { client, logName, stopping, context } = session;
   if (results === logName) throw new UsageError("--results can't be the log that holds the jobs.");
   const broken = new AbortController();
   const onBroken = (error: Error): void => broken.abort(error);
-  const outlets = sharedOutputsOf(surroundings, onBroken);
+  const outlets = sharedOutputsOf(context, onBroken);
   let worker: RunningWorker | undefined;
   const warn = (line: string): void => {
     void pauseWhileBusy(outlets, worker, concurrency);

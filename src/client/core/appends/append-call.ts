@@ -42,7 +42,7 @@ export interface AppendCallOptions extends Conditions, Pick<DeliveryOptions, "na
 
 type CallState = "waiting" | "queued" | "batched" | "settled";
 
-const noTerms: AppendCallOptions = {};
+const noOptions: AppendCallOptions = {};
 const callEnded = new ProglogError("unavailable", "The call has ended.");
 
 /**
@@ -56,7 +56,7 @@ export abstract class AppendCall {
   abstract readonly count: number;
   /** Roughly how many bytes the records add to a request. */
   abstract readonly size: number;
-  terms = noTerms;
+  options = noOptions;
   startMs = 0;
   deadlineMs = 0;
   traceparent: string | undefined;
@@ -144,7 +144,7 @@ export class Batch<Call extends AppendCall> {
    * The first call's options. Any option that is sent in the request has the same value for all
    * calls of the batch.
    */
-  readonly terms: AppendCallOptions;
+  readonly options: AppendCallOptions;
   readonly delivery: Delivery;
   name: AppendName;
   /** The batch's number within its producer. Unlike sequences, ordinals have no gaps. */
@@ -160,8 +160,8 @@ export class Batch<Call extends AppendCall> {
 
   constructor(calls: readonly Call[], name: AppendName, ordinal: number) {
     this.calls = calls;
-    this.terms = present(calls[0], "a batch has a call").terms;
-    this.delivery = new Delivery({ named: this.terms.named, parts: [this.terms] });
+    this.options = present(calls[0], "a batch has a call").options;
+    this.delivery = new Delivery({ named: this.options.named, parts: [this.options] });
     this.name = name;
     this.ordinal = ordinal;
     for (const call of calls) {
@@ -193,7 +193,7 @@ export class Batch<Call extends AppendCall> {
    */
   get deadlineMs(): number {
     const open = this.calls.filter(({ isSettled }) => !isSettled);
-    const pick = this.terms.w === undefined ? Math.max : Math.min;
+    const pick = this.options.w === undefined ? Math.max : Math.min;
     return open.reduce((ms, call) => pick(ms, call.deadlineMs), open[0]?.deadlineMs ?? 0);
   }
 
@@ -204,7 +204,7 @@ export class Batch<Call extends AppendCall> {
     producerId?: string;
     sequence?: number;
   } {
-    const { idempotencyKey } = this.terms;
+    const { idempotencyKey } = this.options;
     const { since } = this.delivery;
     if (idempotencyKey !== undefined) return { idempotencyKey, since };
     return { producerId: this.name.id, sequence: this.name.sequence, since };

@@ -144,8 +144,8 @@ export class AppendQueue<Call extends AppendCall> {
     const checks = [options[checkFirst], ownCheck && shared("conditions", ownCheck)].filter(
       (check) => check !== undefined,
     );
-    call.terms = this.#termsOf(options, ifUnchanged);
-    const { expectedOffset, sequence, w } = call.terms;
+    call.options = this.#optionsOf(options, ifUnchanged);
+    const { expectedOffset, sequence, w } = call.options;
     // Older nodes would ignore these options.
     if (!this.#calls.hasJobOptions && hasRules(options))
       checks.push(shared("options", async (one) => this.#calls.requireJobOptions(log.name, one)));
@@ -157,7 +157,7 @@ export class AppendQueue<Call extends AppendCall> {
     return checks;
   }
 
-  #termsOf(
+  #optionsOf(
     options: InternalAppendOptions,
     ifUnchanged: AppendCallOptions["ifUnchanged"],
   ): AppendCallOptions {
@@ -214,7 +214,7 @@ export class AppendQueue<Call extends AppendCall> {
       // A check is retried until the call's deadline, so a delivery failure here means that the
       // call has timed out. If the program set `timeoutMs` itself, pass `isOwnChoice`, so that the
       // timeout doesn't fail the calls that wait for this one.
-      this.#settle(call, result, call.terms.timeoutMs !== undefined);
+      this.#settle(call, result, call.options.timeoutMs !== undefined);
     }
   }
 
@@ -229,7 +229,7 @@ export class AppendQueue<Call extends AppendCall> {
   }
 
   #giveUp(call: Call, ending: StopReason): void {
-    const isOwnTimeout = ending.type === "late" && call.terms.timeoutMs !== undefined;
+    const isOwnTimeout = ending.type === "late" && call.options.timeoutMs !== undefined;
     this.#settle(call, call.delivery.givenUp(ending), isOwnTimeout || ending.type === "aborted");
   }
 

@@ -72,7 +72,7 @@ export class Backlog<Call extends AppendCall> {
   /** The first waiting call, once it has been looked up, and an iterator over the later ones. */
   #waitingFirst: Call | undefined;
   #waitingOrder: Iterator<Call, undefined> | undefined;
-  readonly #onRoom = new Set<() => void>();
+  readonly #onCapacity = new Set<() => void>();
   #isWaking = false;
   #isClosed = false;
   /**
@@ -108,7 +108,7 @@ export class Backlog<Call extends AppendCall> {
    * buffer's reserve (shared-buffer.ts). The call may be waiting for another append, which could
    * need the reserve in order to be sent.
    */
-  #hasRoomFor(call: Call): boolean {
+  #canFit(call: Call): boolean {
     if (call.isHeld && this.#parts.bufferUnit === "bytes") return this.#buffer.fits(call.size);
     return this.#buffer.hasRoom(this.amountOf(call), { own: this.#used });
   }
@@ -122,7 +122,7 @@ export class Backlog<Call extends AppendCall> {
       throw new ProglogError("record-too-large", detail, { fields: { bytesMax } });
     }
     this.#largest = Math.max(this.#largest, amount);
-    if (this.#waiting.size === 0 && this.#hasRoomFor(call)) {
+    if (this.#waiting.size === 0 && this.#canFit(call)) {
       this.#admit(call);
       return;
     }
@@ -181,7 +181,7 @@ export class Backlog<Call extends AppendCall> {
 
   /** Checks for free space again, after a waiting call has left or is no longer held. */
   review(): void {
-    if (this.#waiting.size + this.#onRoom.size > 0) this.#buffer.giveBack(0);
+    if (this.#waiting.size + this.#onCapacity.size > 0) this.#buffer.giveBack(0);
   }
 
   /**
@@ -190,7 +190,7 @@ export class Backlog<Call extends AppendCall> {
    */
   readonly #turn = (): void => {
     const call = this.#firstWaiting();
-    if (call === undefined ? this.#onRoom.size > 0 && this.isFull : !this.#hasRoomFor(call)) return;
+    if (call === undefined ? this.#onCapacity.size > 0 && this.isFull : !this.#canFit(call)) return;
     this.#buffer.leaveLine(this.#turn);
     if (call === undefined) {
       this.#wakeLater();
@@ -223,7 +223,7 @@ export class Backlog<Call extends AppendCall> {
    * the buffer while the nodes process that batch.
    */
   #wakeLater(): void {
-    if (this.#onRoom.size === 0 || this.#isWaking) return;
+    if (this.#onCapacity.size === 0 || this.#isWaking) return;
     this.#isWaking = true;
     this.#parts.defer(() => {
       this.#isWaking = false;
@@ -232,8 +232,8 @@ export class Backlog<Call extends AppendCall> {
   }
 
   #wake(): void {
-    const waiting = [...this.#onRoom];
-    this.#onRoom.clear();
+    const waiting = [...this.#onCapacity];
+    this.#onCapacity.clear();
     for (const wake of waiting) wake();
   }
 
@@ -248,9 +248,9 @@ export class Backlog<Call extends AppendCall> {
 
   /** Calls `wake` once, when the buffer has space. Returns a function that unregisters it. */
   onRoom(wake: () => void): () => void {
-    this.#onRoom.add(wake);
+    this.#onCapacity.add(wake);
     this.#buffer.joinLine(this.#turn);
-    return () => this.#onRoom.delete(wake);
+    return () => this.#onCapacity.delete(wake);
   }
 
   /** The first call in the buffer. */
@@ -277,7 +277,7 @@ export class Backlog<Call extends AppendCall> {
       bytes += call.size;
       records += call.count;
       const isFull = bytes >= limits.batchBytesMax || records >= limits.batchRecordsMax;
-      if (call.isAlone || (call.move ?? call.terms.w) !== undefined || isFull) return true;
+      if (call.isAlone || (call.move ?? call.options.w) !== undefined || isFull) return true;
     }
     return false;
   }
@@ -363,11 +363,11 @@ function join(
   call: AppendCall,
   { before, first }: Record<"before" | "first", AppendCall>,
 ): boolean {
-  if (call.isAlone || call.terms.w !== first.terms.w) return false;
+  if (call.isAlone || call.options.w !== first.options.w) return false;
   // With a write concern (`w`), the node waits for copies only until the batch's earliest deadline,
   // so a call with a later deadline loses part of its timeout. Calls therefore share a batch only
   // if their deadlines differ by at most 5 % of the timeout.
-  const lossMs = call.terms.w === undefined ? 0 : Math.abs(call.deadlineMs - first.deadlineMs);
+  const lossMs = call.options.w === undefined ? 0 : Math.abs(call.deadlineMs - first.deadlineMs);
   if (lossMs > (call.deadlineMs - call.startMs) / 20) return false;
   if (call.move === undefined && before.move === undefined) return !call.isHeld;
   return joinMove({ before: before.move, next: call.move });

@@ -80,7 +80,7 @@ export class Batches<Call extends AppendCall> {
   /**
    * The unanswered batches, oldest first. Removal copies the array, so iterating over it is safe.
    */
-  #line: Batch<Call>[] = [];
+  #queue: Batch<Call>[] = [];
   /** True while sending is paused to wait for a fence, a fresh position, or `log.hold`. */
   #isWaiting = false;
   #seriesFailures = 0;
@@ -98,21 +98,21 @@ export class Batches<Call extends AppendCall> {
   }
 
   get isEmpty(): boolean {
-    return this.#line.length === 0;
+    return this.#queue.length === 0;
   }
 
   get all(): readonly Batch<Call>[] {
-    return this.#line;
+    return this.#queue;
   }
 
   get calls(): readonly Call[] {
-    return this.#line.flatMap(({ calls }) => calls);
+    return this.#queue.flatMap(({ calls }) => calls);
   }
 
   /** Expires overdue calls, and drops batches that aren't in flight and have no unsettled call. */
   prune(): void {
     this.#owner.expire();
-    for (const batch of this.#line)
+    for (const batch of this.#queue)
       if (!batch.delivery.isUnderWay && !batch.isWanted) this.#remove(batch);
   }
 
@@ -133,18 +133,18 @@ export class Batches<Call extends AppendCall> {
       this.#putBack(batch);
       return this.next();
     }
-    if (batch.state === "series" && this.#line.length > 1 && this.#hasSeries)
-      return this.#begin([...this.#line]);
+    if (batch.state === "series" && this.#queue.length > 1 && this.#hasSeries)
+      return this.#begin([...this.#queue]);
     batch.state = "single";
     batch.tries += 1;
     const fitsChain = batch.name.id === this.ids.idOf() && this.#fitsChain(batch.calls[0]);
-    batch.isChained = fitsChain ? batch !== this.#line[0] : undefined;
+    batch.isChained = fitsChain ? batch !== this.#queue[0] : undefined;
     return this.#begin([batch]);
   }
 
   /** The batch that has to be sent, for the first time or again. */
   get #due(): Batch<Call> | undefined {
-    return this.#line.find(({ state, delivery, isChained, tries }, nth) => {
+    return this.#queue.find(({ state, delivery, isChained, tries }, nth) => {
       const mayGo = nth === 0 || this.#areIndependent || (isChained === true && tries === 0);
       return mayGo && state !== "fencing" && !delivery.isUnderWay;
     });
@@ -164,7 +164,7 @@ export class Batches<Call extends AppendCall> {
     // new queue doesn't miss these records.
     if (log.hold !== undefined) return this.#waitFor(log.hold);
     if (this.ids.isFenced) return false;
-    const used = this.#line.filter(({ delivery }) => !delivery.isNamed).map(({ name }) => name.id);
+    const used = this.#queue.filter(({ delivery }) => !delivery.isNamed).map(({ name }) => name.id);
     const blockedId = [this.ids.idOf(), ...used].find((id) => this.ids.blocks(id));
     if (blockedId === undefined) return false;
     const fenced = this.ids.fenceOthers(blockedId).then((error) => {
@@ -186,7 +186,7 @@ export class Batches<Call extends AppendCall> {
     const { value } = this.#parts.position;
     // All batches in flight use one `since`. Otherwise `sequence-too-old` could mean either that a
     // later batch was applied first, or that the cluster has forgotten the producer.
-    if (!this.#line.some(({ delivery }) => delivery.mayBeApplied)) this.#since = value;
+    if (!this.#queue.some(({ delivery }) => delivery.mayBeApplied)) this.#since = value;
     for (const batch of batches) {
       if (!batch.delivery.mayBeApplied) this.#dropSettled(batch);
       // The position can be below `#since` if the client has switched to another cluster.
@@ -210,7 +210,7 @@ export class Batches<Call extends AppendCall> {
   #form(): boolean {
     const { limits, lane, position, transport } = this.#parts;
     const { first } = this.#backlog;
-    const line = this.#line;
+    const line = this.#queue;
     const isChained = lane.isOrdered && line.length > 0;
     if (first === undefined || first.isHeld || line.length >= limits.appendsInFlightMax)
       return false;
@@ -219,7 +219,7 @@ export class Batches<Call extends AppendCall> {
     if ((isChained && !this.#continuesChain(first)) || !transport.takesBatch(isChained))
       return false;
     const count = line.length > 0 || this.#areIndependent ? 0 : this.#backlog.seriesCount(limits);
-    const hasKey = first.terms.idempotencyKey !== undefined || (lane.isOrdered && count > 0);
+    const hasKey = first.options.idempotencyKey !== undefined || (lane.isOrdered && count > 0);
     if (hasKey && position.isStale) return !this.#waitFor(position.renew());
     if (count > 1 && this.#hasSeries) this.#formSeries(count);
     else this.#take(this.ids.idOf()).isChained = isChained || undefined;
@@ -232,7 +232,7 @@ export class Batches<Call extends AppendCall> {
    */
   #formSeries(callCount: number): void {
     let nth = this.#parts.lane.isOrdered ? 0 : 1;
-    for (let left = callCount; left > 0 && this.#line.length < seriesCountMax;) {
+    for (let left = callCount; left > 0 && this.#queue.length < seriesCountMax;) {
       const batch = this.#take(this.ids.idOf(nth), left);
       assert(batch.calls[0]?.fitsSeries === true, "a series carries all terms of its calls");
       batch.state = "series";
@@ -248,9 +248,9 @@ export class Batches<Call extends AppendCall> {
 
   #take(id: string, countMax?: number): Batch<Call> {
     const calls = this.#backlog.take(this.#parts.limits, countMax);
-    const sequence = calls[0]?.terms.sequence ?? this.#nextSequence++;
+    const sequence = calls[0]?.options.sequence ?? this.#nextSequence++;
     const batch = new Batch(calls, { id, sequence }, this.#nextOrdinal++);
-    this.#line.push(batch);
+    this.#queue.push(batch);
     return batch;
   }
 
@@ -259,9 +259,9 @@ export class Batches<Call extends AppendCall> {
    * must be in flight (ADR-0097).
    */
   #continuesChain(call: Call): boolean {
-    if (!this.#fitsChain(call) || this.#line.at(-1)?.name.sequence !== this.#nextSequence - 1)
+    if (!this.#fitsChain(call) || this.#queue.at(-1)?.name.sequence !== this.#nextSequence - 1)
       return false;
-    return this.#line.every((one) => one.isChained !== undefined && one.delivery.isUnderWay);
+    return this.#queue.every((one) => one.isChained !== undefined && one.delivery.isUnderWay);
   }
 
   /**
@@ -271,7 +271,7 @@ export class Batches<Call extends AppendCall> {
   #fitsChain(call: Call | undefined): boolean {
     const { lane, limits } = this.#parts;
     if (call === undefined || !lane.isOrdered || limits.appendsInFlightMax === 1) return false;
-    const isPlain = !call.isAlone && !call.endsBatch && call.terms.w === undefined;
+    const isPlain = !call.isAlone && !call.endsBatch && call.options.w === undefined;
     return isPlain && call.size <= limits.batchBytesMax;
   }
 
@@ -354,7 +354,7 @@ export class Batches<Call extends AppendCall> {
           "deduplication window is full. Use fewer idempotency keys or producers.";
         const error = new ProglogError("overloaded", detail);
         this.#fail(batch, batch.delivery.mayBeApplied ? asUnknownOutcome(error) : error);
-      } else if (batch === this.#line[0] || lastingCodes.has(result.code)) batch.state = "single";
+      } else if (batch === this.#queue[0] || lastingCodes.has(result.code)) batch.state = "single";
     }
   }
 
@@ -380,7 +380,7 @@ export class Batches<Call extends AppendCall> {
    */
   refuseAll(error: ProglogError): void {
     this.lastError = undefined;
-    for (const batch of this.#line) if (!batch.delivery.isUnderWay) this.#refuse(batch, error);
+    for (const batch of this.#queue) if (!batch.delivery.isUnderWay) this.#refuse(batch, error);
     for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog)
       this.#owner.settle(first, first.delivery.mayBeApplied ? asUnknownOutcome(error) : error);
   }
@@ -401,7 +401,7 @@ export class Batches<Call extends AppendCall> {
     this.#since = since;
     batch.name = { id: batch.name.id, sequence: this.#nextSequence++ };
     batch.ordinal = this.#nextOrdinal++;
-    if (this.#areIndependent) this.#line = [...this.#line.filter((one) => one !== batch), batch];
+    if (this.#areIndependent) this.#queue = [...this.#queue.filter((one) => one !== batch), batch];
   }
 
   /**
@@ -410,8 +410,8 @@ export class Batches<Call extends AppendCall> {
    * flight: they depend on the first batch's old sequence, which will never be applied.
    */
   #unchain(first: Batch<Call>): void {
-    if (first !== this.#line[0] || first.delivery.mayBeApplied) return;
-    const second = this.#line[1];
+    if (first !== this.#queue[0] || first.delivery.mayBeApplied) return;
+    const second = this.#queue[1];
     if (second?.isChained !== true) return;
     this.#putBack(second);
     this.#renumber(first);
@@ -419,7 +419,7 @@ export class Batches<Call extends AppendCall> {
 
   /** Returns a batch and all batches that must stay behind it. */
   #from(batch: Batch<Call>): Batch<Call>[] {
-    return this.#areIndependent ? [batch] : this.#line.slice(this.#line.indexOf(batch));
+    return this.#areIndependent ? [batch] : this.#queue.slice(this.#queue.indexOf(batch));
   }
 
   /**
@@ -438,7 +438,7 @@ export class Batches<Call extends AppendCall> {
 
   #leave(batch: Batch<Call>): void {
     batch.state = "done";
-    this.#line = this.#line.filter((other) => other !== batch);
+    this.#queue = this.#queue.filter((other) => other !== batch);
   }
 
   #remove(batch: Batch<Call>): void {

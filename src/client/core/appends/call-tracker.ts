@@ -35,7 +35,7 @@ export interface CallTrackerParts {
 interface TrackedCall {
   readonly isAlone: boolean;
   readonly fitsSeries: boolean;
-  readonly terms: { readonly w?: number | string | undefined };
+  readonly options: { readonly w?: number | string | undefined };
   readonly move: PendingStep | undefined;
 }
 
@@ -62,7 +62,7 @@ export class CallTracker {
    * the next call can be committed together with that call. Undefined if no call can be.
    */
   #lastKind: string | QueuedMove | undefined;
-  #lastPlace: Registration | undefined;
+  #lastRegistration: Registration | undefined;
 
   constructor(parts: CallTrackerParts) {
     this.#parts = parts;
@@ -118,14 +118,14 @@ export class CallTracker {
     this.#workload.add(weight, this.readiness);
     loop?.add(weight, this.readiness);
     shared?.add(amount, this.readiness);
-    const last = this.#lastPlace;
+    const last = this.#lastRegistration;
     const isSame = last?.weight === weight && last.amount === amount && last.group === group;
     return isSame && last.loop === loop
       ? last
-      : (this.#lastPlace = { weight, amount, group, loop });
+      : (this.#lastRegistration = { weight, amount, group, loop });
   }
 
-  #sharesCommit({ isAlone, fitsSeries, move, terms: { w = "majority" } }: TrackedCall): boolean {
+  #sharesCommit({ isAlone, fitsSeries, move, options: { w = "majority" } }: TrackedCall): boolean {
     const before = this.#lastKind;
     const joining = move === undefined ? String(w) : move.turn;
     const kind = (this.#lastKind = fitsSeries ? "majority" : isAlone ? undefined : joining);

@@ -86,17 +86,17 @@ export class Delivery {
    * retires that id, so that it can be fenced without affecting later calls.
    */
   takeName: (() => AppendName) | undefined;
-  readonly #terms: DeliveryOptions;
+  readonly #options: DeliveryOptions;
   #since = 0;
   #unsureCount = 0;
   #isUnderWay = false;
 
-  constructor(terms: DeliveryOptions) {
-    this.#terms = terms;
+  constructor(options: DeliveryOptions) {
+    this.#options = options;
   }
 
   get isNamed(): boolean {
-    return this.#terms.named !== undefined;
+    return this.#options.named !== undefined;
   }
 
   /**
@@ -104,7 +104,7 @@ export class Delivery {
    * Only a named append can be a repeat (see `DeliveryOptions.named`).
    */
   get #earlierSince(): number | undefined {
-    const { named } = this.#terms;
+    const { named } = this.#options;
     return named?.outcomes.sinceOf(named.names);
   }
 
@@ -113,7 +113,7 @@ export class Delivery {
    * its `since` is saved, so that a repeat of the append can reuse it (unknown-outcomes.ts).
    */
   told(outcome: Outcome | null): void {
-    const { named } = this.#terms;
+    const { named } = this.#options;
     if (outcome === "applied") named?.outcomes.forget(named.names);
     else if (outcome !== "not_applied" && this.mayBeApplied)
       named?.outcomes.remember(named.names, this.#since);
@@ -194,7 +194,7 @@ export class Delivery {
    * earlier try was applied either, because a node detects duplicates before it checks conditions.
    */
   #isPermanent({ code, fields }: ProglogError): boolean {
-    const { expectedOffset, ifUnchanged } = this.#terms.parts[Number(fields["part"] ?? 0)] ?? {};
+    const { expectedOffset, ifUnchanged } = this.#options.parts[Number(fields["part"] ?? 0)] ?? {};
     if (code === "expected-offset-mismatch") return isAbove(fields["actualOffset"], expectedOffset);
     // A failed `lastOffset: null` ("the key has no records") is never permanent, because an erasure
     // or a trim can remove the key's records.

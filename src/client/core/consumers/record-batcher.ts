@@ -19,7 +19,7 @@ interface BatcherOptions {
 }
 
 export class RecordBatcher<Item extends object> {
-  readonly #terms: BatcherOptions;
+  readonly #options: BatcherOptions;
   #batch: Item[] = [];
   #bytes = 0;
   /** True once the batch is ready to be yielded. */
@@ -32,9 +32,9 @@ export class RecordBatcher<Item extends object> {
   /** The reader waits until the program has taken the batch, or has handled it. */
   #reader: { readonly until: "taken" | "handled"; readonly wake: () => void } | undefined;
 
-  constructor(terms: BatcherOptions) {
-    this.#terms = terms;
-    terms.signal.addEventListener("abort", () => this.#reader?.wake(), { once: true });
+  constructor(options: BatcherOptions) {
+    this.#options = options;
+    options.signal.addEventListener("abort", () => this.#reader?.wake(), { once: true });
   }
 
   /** Reads until the records end, which they must when the signal aborts. Never rejects. */
@@ -44,7 +44,7 @@ export class RecordBatcher<Item extends object> {
         this.#progress = undefined;
         this.#bytes += sizeOf(record);
         const count = this.#batch.push(record);
-        if (count === this.#terms.max || this.#bytes >= batchBytesMax) await this.until("taken");
+        if (count === this.#options.max || this.#bytes >= batchBytesMax) await this.until("taken");
         else if (count === 1) this.#endLater();
       }
       this.#end = {};
@@ -62,7 +62,7 @@ export class RecordBatcher<Item extends object> {
 
   /** Ends the batch, and waits for the program. @throws the signal's reason. */
   async until(until: "taken" | "handled"): Promise<void> {
-    const { signal } = this.#terms;
+    const { signal } = this.#options;
     this.#endBatch();
     if (!signal.aborted) await new Promise<void>((wake) => (this.#reader = { until, wake }));
     this.#reader = undefined;
@@ -70,7 +70,7 @@ export class RecordBatcher<Item extends object> {
   }
 
   #endLater(): void {
-    const { clock, waitMs } = this.#terms;
+    const { clock, waitMs } = this.#options;
     const list = this.#batch;
     const end = (): void => {
       if (this.#batch === list) this.#endBatch();
@@ -88,7 +88,7 @@ export class RecordBatcher<Item extends object> {
   /** Returns the next batch, or undefined at the end. @throws the consumer's error. */
   async take(): Promise<Item[] | undefined> {
     for (;;) {
-      this.#terms.signal.throwIfAborted();
+      this.#options.signal.throwIfAborted();
       const list = this.#batch;
       if (this.#isDue) {
         this.#batch = [];
@@ -98,7 +98,7 @@ export class RecordBatcher<Item extends object> {
         return list;
       }
       if (list.length === 0) {
-        if (this.#progress !== undefined) this.#terms.onProgress(this.#progress);
+        if (this.#progress !== undefined) this.#options.onProgress(this.#progress);
         this.#progress = undefined;
         if (this.#end !== undefined && "error" in this.#end) throw this.#end.error;
         if (this.#end !== undefined) return undefined;

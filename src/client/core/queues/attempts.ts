@@ -19,7 +19,7 @@ import type { Prefetch } from "./prefetch.js";
 export interface AttemptsParts<Job extends AnyJob> {
   readonly clock: Clock;
   readonly leases: Leases<Job>;
-  readonly pace: Prefetch;
+  readonly prefetch: Prefetch;
   readonly handler: (job: Job) => unknown;
   /** Gets what a handler has returned, unless that is undefined. An error fails the attempt. */
   readonly store: (held: HeldJob<Job>, value: unknown) => Promise<void> | undefined;
@@ -69,7 +69,7 @@ export class Attempts<Job extends AnyJob> {
 
   /** Calls the handler at once. Never rejects. */
   async run(held: HeldJob<Job>, startMs: number): Promise<void> {
-    const { clock, pace, handler, store, mayFreeUrgent, timeoutMs } = this.#parts;
+    const { clock, prefetch, handler, store, mayFreeUrgent, timeoutMs } = this.#parts;
     let value: unknown;
     let thrown: Thrown | undefined;
     this.#running.add(held);
@@ -95,7 +95,7 @@ export class Attempts<Job extends AnyJob> {
     }
     if (value !== undefined && thrown === undefined && held.reason === undefined)
       await store(held, value)?.catch((error: unknown) => (thrown = { error }));
-    if (pace.ran(held.job, clock.now() - startMs, mayFreeUrgent(held.job)))
+    if (prefetch.ran(held.job, clock.now() - startMs, mayFreeUrgent(held.job)))
       this.#settling.add(held);
     this.#end(held, thrown);
   }
@@ -177,7 +177,7 @@ export class Attempts<Job extends AnyJob> {
     // The retry may be due at once, and can't compete for the slot until the failure is committed.
     if (failure.giveUp !== true && this.#parts.mayFreeUrgent(held.job, true)) {
       this.#settling.add(held);
-      this.#parts.pace.hasRetry = true;
+      this.#parts.prefetch.hasRetry = true;
     }
     leases.settle(held, backoffMs === undefined ? failure : { backoffMs, ...failure });
     // An append can be refused before the worker has heard that its job was cancelled.

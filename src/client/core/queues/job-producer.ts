@@ -45,7 +45,7 @@ export interface JobProducerParts {
 
 interface Call {
   readonly jobs: readonly CheckedJob[];
-  readonly terms: JobAppendOptions;
+  readonly options: JobAppendOptions;
   readonly timeoutMs: number;
   readonly startMs: number;
 }
@@ -65,7 +65,7 @@ export class JobProducer {
     let call: Call;
     try {
       call = {
-        terms: appendOptionsOf(options),
+        options: appendOptionsOf(options),
         jobs: check(),
         timeoutMs,
         startMs: calls.parts.clock.now(),
@@ -91,14 +91,14 @@ export class JobProducer {
   }
 
   /** Makes later appends with `after` wait for all steps of a call. */
-  async #holdLater({ terms }: Call, sending: Promise<AddedJob[]>): Promise<AddedJob[]> {
+  async #holdLater({ options }: Call, sending: Promise<AddedJob[]>): Promise<AddedJob[]> {
     const { order } = this.#parts.log.lookup;
     const group = order.plain.enter();
     let loss: ProglogError | undefined;
     try {
       return await sending;
     } catch (error) {
-      const isOwnChoice = terms.signal?.aborted === true || terms.timeoutMs !== undefined;
+      const isOwnChoice = options.signal?.aborted === true || options.timeoutMs !== undefined;
       if (!isOwnChoice && isUndelivered(error)) loss = error;
       throw error;
     } finally {
@@ -120,7 +120,7 @@ export class JobProducer {
       added = await this.#send(call, move);
       const first = added.find(({ duplicate }) => !duplicate);
       if (first === undefined)
-        await held?.finish({ signal: call.terms.signal, timeoutMs: this.#leftMs(call) });
+        await held?.finish({ signal: call.options.signal, timeoutMs: this.#leftMs(call) });
       return first;
     };
     const first = await records.loopOf(after).append(after.offset + 1, lookup.calls, run);
@@ -133,11 +133,11 @@ export class JobProducer {
 
   /** @throws ProglogError whose outcome is `not_applied`. */
   async #prepare(call: Call, earlier: Promise<unknown>): Promise<void> {
-    const { jobs, terms, timeoutMs, startMs } = call;
+    const { jobs, options, timeoutMs, startMs } = call;
     const { log, prepare, context } = this.#parts;
     const { calls } = log.lookup;
     const steps = async (): Promise<void> => {
-      const open = calls.begin(terms.signal);
+      const open = calls.begin(options.signal);
       const timer = calls.parts.clock.setTimer(timeoutMs, () => {
         // The error may be that of another call, so it mustn't change this one's code.
         const { lastError } = calls.parts.transport;
@@ -152,8 +152,8 @@ export class JobProducer {
         open.end();
       }
     };
-    await log.lookup.watch(calls.attend(steps()), terms, context).catch((reason: unknown) => {
-      if (terms.signal?.aborted === true)
+    await log.lookup.watch(calls.attend(steps()), options, context).catch((reason: unknown) => {
+      if (options.signal?.aborted === true)
         throw errorIn(unsent.givenUp({ type: "aborted", reason }), context);
       throw notApplied(reason);
     });
@@ -203,7 +203,7 @@ export class JobProducer {
     const ids = jobs.flatMap(({ id }) => id ?? []);
     const state = jobs.some(({ unique }) => unique === "waiting") ? "waiting" : "unfinished";
     const own = {
-      ...call.terms,
+      ...call.options,
       ...((isAgain || move !== undefined) && { timeoutMs: this.#leftMs(call) }),
       ...(isAgain && { [isResend]: true }),
       ...(!jobs.every(isReady) && { [checkFirst]: check }),

@@ -149,7 +149,7 @@ const outageCodes = [
 
 /** The parts of a worker that exist once its queue is found. */
 interface Joined<Job extends AnyJob> {
-  readonly taker: JobFetcher<Job>;
+  readonly fetcher: JobFetcher<Job>;
   readonly attempts: Attempts<Job>;
   readonly leases: Leases<Job>;
 }
@@ -273,7 +273,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     const attempts: Attempts<Job> = new Attempts({
       clock: this.#clock,
       leases,
-      pace: this.#prefetch,
+      prefetch: this.#prefetch,
       handler: this.#handler,
       store: (held, value) => this.#parts.store(held, value, handlers),
       mayFreeUrgent: this.#parts.mayFreeUrgent,
@@ -286,19 +286,19 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     return (this.#joined = {
       leases,
       attempts,
-      taker: new JobFetcher(workerContext, leases, name),
+      fetcher: new JobFetcher(workerContext, leases, name),
     });
   }
 
   /** Fetches jobs. A full worker asks for 0 jobs, because a new leader waits to hear from it. */
-  async #fetch({ taker }: Joined<Job>): Promise<Batch | undefined> {
+  async #fetch({ fetcher }: Joined<Job>): Promise<Batch | undefined> {
     if (this.#unfollow === undefined) this.#follow();
     const freeSlots = this.#freeSlots;
     const max = this.#prefetch.wanted(freeSlots);
     // Jobs that the worker has to give back would still count towards the queue's `startsMax`.
     const isOutdated = (): boolean =>
       freeSlots === 0 ? this.#freeSlots > 0 : this.#freeSlots < freeSlots;
-    const batch = await taker.next(max, (call) => this.#unless(call, isOutdated));
+    const batch = await fetcher.next(max, (call) => this.#unless(call, isOutdated));
     if (batch === undefined) return undefined;
     this.#prefetch.answered(batch);
     this.#resolveReady?.();

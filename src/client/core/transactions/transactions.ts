@@ -377,8 +377,8 @@ class TransactionCall<Records extends Sized> {
     // Release the previous run's locks first. Locks have a timeout, so one that was held across
     // runs would expire. Each expiry would let one more transaction compete for the key.
     this.#unlock();
-    const terms = { signal, waitMs: this.#timeoutMs, runMs };
-    this.#unlock = await KeyLock.takeAll(keys, terms);
+    const options = { signal, waitMs: this.#timeoutMs, runMs };
+    this.#unlock = await KeyLock.takeAll(keys, options);
   }
 
   #contended(conflict: ProglogError): ProglogError {

@@ -62,7 +62,7 @@ export class KeyReads {
 
   async #ask(address: string, request: KeyReadRequest, limits: CallLimits): Promise<KeyRead> {
     try {
-      const node = hedged(this.#nodes.to(address), this.#reads.parts.servers.lookout);
+      const node = hedged(this.#nodes.to(address), this.#reads.parts.servers.liveness);
       return await node.call("readKey", request, limits);
     } catch (error) {
       if (!hasCode(error, "not-found") && !mayBeMethodBlocked(error)) throw error;

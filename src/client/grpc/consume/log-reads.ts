@@ -112,7 +112,7 @@ export class LogReads {
   /** Makes the reads of a client from its options. Its producers use the same `parts`. */
   static of(options: ResolvedOptions, channels: ClientChannels): LogReads {
     const { clock, random, onWarning } = options;
-    const to = (address: string): NodeCalls => hedged(channels.to(address), servers.lookout);
+    const to = (address: string): NodeCalls => hedged(channels.to(address), servers.liveness);
     const servers: Servers = new Servers({
       ...options,
       seeds: options.servers,
@@ -219,7 +219,7 @@ export class LogReads {
     for (const [node, { untilMs }] of this.#lacking)
       if (untilMs <= nowMs) this.#lacking.delete(node);
     if (this.#lacking.get(address)?.offset === offset) return false;
-    if (!this.parts.servers.lookout.isBalanced(address))
+    if (!this.parts.servers.liveness.isBalanced(address))
       return this.#holds(address, offset, signal);
     // Hundreds of consumers go idle together, and each request would take a stream of the proxy.
     const key = `${address} ${offset}`;
@@ -243,7 +243,7 @@ export class LogReads {
       signal?.throwIfAborted();
       const isThere = isThereAfter(error);
       const forMs =
-        lackingMs[this.parts.servers.lookout.isBalanced(address) ? "balanced" : "direct"];
+        lackingMs[this.parts.servers.liveness.isBalanced(address) ? "balanced" : "direct"];
       if (isThere === false) this.#lacking.set(address, { offset, untilMs: nowMs + forMs });
       return isThere;
     }
@@ -311,7 +311,7 @@ export class LogReads {
       },
       note: (address, error) => {
         // A call for a certain node, such as a lookup, says nothing about its speed for records.
-        if (first === undefined) servers.readTimes.note(address, clock.now() - askedMs);
+        if (first === undefined) servers.latencies.note(address, clock.now() - askedMs);
         if (error === undefined) servers.succeeded(address);
         else if (!this.isFinal(error)) servers.failed(address, error);
       },

@@ -158,7 +158,7 @@ export class RangeReader {
         failure = error;
       } finally {
         reader.cancel();
-        if (!follow && longestWaitMs > 0) servers.readTimes.note(address, longestWaitMs);
+        if (!follow && longestWaitMs > 0) servers.latencies.note(address, longestWaitMs);
       }
       await this.#recover(address, failure, openedMs);
     }
@@ -185,13 +185,13 @@ export class RangeReader {
   }
 
   #canHedge(reader: BatchReader, address: string): boolean {
-    return reader.canHedge && this.#reads.parts.servers.lookout.isBalanced(address);
+    return reader.canHedge && this.#reads.parts.servers.liveness.isBalanced(address);
   }
 
   /** Lets a new stream at a load balancer get copies. @returns False if it isn't one. */
   #hedge(reader: BatchReader, address: string): boolean {
     if (!this.#canHedge(reader, address)) return false;
-    reader.hedge((copy) => this.#reads.parts.servers.lookout.hedge(address, copy));
+    reader.hedge((copy) => this.#reads.parts.servers.liveness.hedge(address, copy));
     return true;
   }
 
@@ -293,7 +293,7 @@ export class RangeReader {
     const only = spared !== undefined && nth % leaderChecks.oneIn === 0 ? [spared] : undefined;
     const others =
       only ?? servers.addresses().filter((other) => other !== address && other !== spared);
-    others.push(...servers.lookout.turnsAt(address));
+    others.push(...servers.liveness.turnsAt(address));
     if (others.length === 0) servers.lookBehind(address);
     const search = linkedAbort(signal);
     const stop = reader.onNext(() => search.end());
@@ -302,7 +302,8 @@ export class RangeReader {
         this.#holders.find(others, offset, search.signal, only ? undefined : spared);
       const ownEnd = async () => this.#endAt(address, search.signal);
       const { lag, parts } = this.#reads;
-      this.#better = await (this.#request.match === undefined || servers.lookout.isBalanced(address)
+      this.#better = await (this.#request.match === undefined ||
+      servers.liveness.isBalanced(address)
         ? holderOf(this.#next)
         : lag.betterThan(address, parts.clock, {
             next: this.#next,

@@ -145,10 +145,10 @@ export class LeaderWatch {
       if (list.clusterId === null || !(await servers.follows(address, list.clusterId))) return;
       servers.take(list, suspect);
       if (address === suspect)
-        servers.lookout.hear(address, { term: list.term, node: list.node.id });
+        servers.liveness.hear(address, { term: list.term, node: list.node.id });
     } catch (error) {
       if (address !== suspect) this.#unresponsive.add(address);
-      else if (!servers.lookout.isBalanced(address)) this.#unresponsive.clear();
+      else if (!servers.liveness.isBalanced(address)) this.#unresponsive.clear();
       const foreign = foreignClusterIn(error);
       if (foreign !== undefined) await servers.follows(address, foreign);
     }
@@ -189,7 +189,7 @@ export class LeaderWatch {
     // The node may have relayed the append to the old leader, and still wait for its answer.
     const isNews = term !== wait.term || (leader === address && leader !== wait.leader);
     if (isNews && members.some(({ isLeader }) => isLeader)) return true;
-    if (!this.#servers.lookout.isBalanced(address)) return false;
+    if (!this.#servers.liveness.isBalanced(address)) return false;
     const nowMs = this.#clock.now();
     const count = nowMs < this.#doublings.untilMs ? this.#doublings.count : 0;
     // Only appends that were sent after the last change of streams show that it didn't help.

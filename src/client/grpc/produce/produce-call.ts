@@ -45,7 +45,7 @@ export function requestOf(
   log: WhichLog,
 ): BatchRequest {
   const { calls } = batch;
-  const { expectedOffset, w, ifUnchanged } = batch.terms;
+  const { expectedOffset, w, ifUnchanged } = batch.options;
   return {
     id,
     records: joinRecords(calls),

@@ -239,7 +239,7 @@ export class ProducerLink implements AppendTransport {
     const { servers, watch, nodes, streamTo } = this.#parts;
     // A load balancer may pick the same hung node repeatedly, so the timeout grows more slowly
     // there.
-    const doublings = servers.lookout.isBalanced(address)
+    const doublings = servers.liveness.isBalanced(address)
       ? this.#unacceptedCount / 4
       : this.#failures;
     const waitMs = Math.min(acceptMs.maxMs, Math.ceil(acceptMs.baseMs * 2 ** doublings));
@@ -311,10 +311,10 @@ export class ProducerLink implements AppendTransport {
     const appends = batches.map((one) => ({ records: joinRecords(one.calls), ...one.identity }));
     const request = { log: log.name, logId: log.id, appends };
     const [traceparent] = tracesOfCalls(batches.flatMap(({ calls }) => calls)) ?? [];
-    const terms = { timeoutMs: limits.requestTimeoutMs, signal, traceparent };
+    const options = { timeoutMs: limits.requestTimeoutMs, signal, traceparent };
     const answer = await nodes
       .to(session.address)
-      .call("produceSeries", request, terms)
+      .call("produceSeries", request, options)
       .catch((error: unknown) => ProglogError.from(error));
     if (!(answer instanceof ProglogError) && answer[0]?.outcome === "applied") this.#failures = 0;
     this.#seriesWait = undefined;
@@ -343,7 +343,7 @@ export class ProducerLink implements AppendTransport {
     // until shortly before the deadline.
     const leftMs = batch.deadlineMs - clock.now();
     const timeoutMs =
-      batch.terms.w === undefined
+      batch.options.w === undefined
         ? Math.max(1, Math.ceil(Math.min(limits.requestTimeoutMs, leftMs)))
         : copiesMs(leftMs);
     const id = session.stream.nextId++;
@@ -504,8 +504,8 @@ export class ProducerLink implements AppendTransport {
 
   #unansweredBytes(): number {
     let bytes = 0;
-    for (const { delivery, terms, size } of this.#batches.all)
-      if (delivery.isUnderWay) bytes += terms.w === undefined ? size : Infinity;
+    for (const { delivery, options, size } of this.#batches.all)
+      if (delivery.isUnderWay) bytes += options.w === undefined ? size : Infinity;
     return bytes;
   }
 }

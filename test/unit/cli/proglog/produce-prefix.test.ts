@@ -18,8 +18,8 @@ function produce(cluster: TestCluster, flags: readonly string[]) {
   const complaints: string[] = [];
   const stdin = new PassThrough();
   const client = cluster.client({ deliveryTimeoutMs: 10_000 });
-  const surroundings = { ...surroundingsOf(client, complaints, new PassThrough()), stdin };
-  const running = runProglog(["produce", ...flags], surroundings);
+  const context = { ...surroundingsOf(client, complaints, new PassThrough()), stdin };
+  const running = runProglog(["produce", ...flags], context);
   const end = async () => {
     stdin.end();
     const code = await running;

@@ -36,7 +36,7 @@ export async function runWith(
   return { code, complaints, printed: String(stdout.read() ?? "") };
 }
 
-/** The surroundings of a command that is never stopped, reads nothing and uses this client. */
+/** The context of a command that is never stopped, reads nothing and uses this client. */
 export function surroundingsOf(
   client: Client,
   complaints: string[],

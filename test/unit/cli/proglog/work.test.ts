@@ -33,8 +33,8 @@ function outletsInto(written: string[]) {
     written.push(String(chunk));
     setImmediate(done);
   };
-  const surroundings = { terminals: {}, stdout: { write }, writeError: write };
-  return sharedOutputsOf(surroundings as never, () => expect.unreachable());
+  const context = { terminals: {}, stdout: { write }, writeError: write };
+  return sharedOutputsOf(context as never, () => expect.unreachable());
 }
 
 function temporaryFolder(): string {
@@ -46,14 +46,14 @@ function temporaryFolder(): string {
 /** Returns a function that runs a job. Like a worker, it aborts a job that can't start. */
 function prepare(words: readonly string[], more = {}, stop = new AbortController()) {
   const env = { PATH: process.env["PATH"], ...more };
-  const surroundings = { env };
+  const context = { env };
   const program = new Program({
     words,
     hasResults: true,
     isConcurrent: false,
     outlets: outletsInto([]),
     warn: () => expect.unreachable(),
-    session: { clock, secrets, surroundings } as unknown as Session,
+    session: { clock, secrets, context } as unknown as Session,
     onUnstartable: (error) => stop.abort(error),
   });
   onTestFinished(async () => program.close());

@@ -146,7 +146,7 @@ test("equal calls on both sides of a gate are counted apart", () => {
   const lane = new CallTracker({ role: "ordered", order, readiness: new Readiness() });
   const enter = () =>
     lane.enter(
-      { isAlone: false, fitsSeries: false, terms: {}, move: undefined },
+      { isAlone: false, fitsSeries: false, options: {}, move: undefined },
       { share: 1, amount: 1 },
     );
   const [first, gate, second] = [enter(), order.plain.gate(), enter()];

@@ -8,7 +8,7 @@ import { ManualClock } from "../manual-clock.js";
 function behind(nodes: readonly string[]) {
   const clock = new ManualClock();
   let turn = 0;
-  const lookout = new LivenessProbe({
+  const liveness = new LivenessProbe({
     clock,
     ask: async () => ({ term: 1, node: nodes[turn++ % nodes.length] }),
     isShared: () => false,
@@ -18,7 +18,7 @@ function behind(nodes: readonly string[]) {
     const sentMs = clock.now();
     let afterMs: number | undefined;
     const request = { server: "s", kind: "k", patienceMs: 400, heldMs };
-    const unwatch = lookout.watch(request, () => (afterMs = clock.now() - sentMs));
+    const unwatch = liveness.watch(request, () => (afterMs = clock.now() - sentMs));
     await clock.advance(takesMs);
     unwatch();
     return afterMs;

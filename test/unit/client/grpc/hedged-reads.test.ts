@@ -22,11 +22,11 @@ function behind(nodes: readonly string[], luckyNth = 0) {
     const node = nodes[turn++ % nodes.length];
     return node === "hung" ? never : { term: 1, node };
   };
-  const lookout = new LivenessProbe({ clock, ask, isShared: () => true, othersThan: () => [] });
+  const liveness = new LivenessProbe({ clock, ask, isShared: () => true, othersThan: () => [] });
   const sent: CallLimits[] = [];
   const call = async (_name: string, _request: object, one: CallLimits) =>
     sent.push(one) === luckyNth ? "answer" : never;
-  return { clock, sent, node: hedged({ address: "s", call } as never, lookout) };
+  return { clock, sent, node: hedged({ address: "s", call } as never, liveness) };
 }
 
 test.each([

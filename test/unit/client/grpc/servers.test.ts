@@ -354,7 +354,7 @@ test("a member that is in use keeps its channel after a failed probe", async () 
   const onMembers = vi.fn();
   const servers = serversOf({}, { seeds: ["a:1"], clock: manualClock(), channels, onMembers });
   servers.take(listOf(["a:1", "b:1"], "a:1"));
-  servers.lookout.lose("b:1");
+  servers.liveness.lose("b:1");
   servers.readTarget();
   await new Promise(setImmediate);
   expect(call).toHaveBeenCalledOnce();

@@ -21,7 +21,7 @@ const withBases = { bucketLimits: { baseMs: 60_000 } };
 /** @param typed What somebody types on a terminal. */
 async function run({ time, bucket }: Source, given: Partial<BucketOptions>, typed?: string) {
   const [stdout, notes] = [new PassThrough(), [] as string[]];
-  const surroundings = {
+  const context = {
     ...surroundingsOf({} as Client, notes, stdout),
     writeError: (text: string) => void notes.push(text),
     stdin: Readable.from([`${typed}\n`]),
@@ -30,7 +30,7 @@ async function run({ time, bucket }: Source, given: Partial<BucketOptions>, type
   const output = new Output(stdout, systemClock);
   const stopping = new AbortController().signal;
   const usual = { place: bucket, clusterId: undefined, isConfirmed: false, json: false };
-  const session = { clock: time.clock, output, stopping, surroundings, timeoutMs: 10_000 };
+  const session = { clock: time.clock, output, stopping, context, timeoutMs: 10_000 };
   const code = await time.wait(runBucket({ ...usual, action: "list", ...given }, session, bucket));
   await output.flush();
   return { code, printed: String(stdout.read() ?? ""), notes: notes.join("") };

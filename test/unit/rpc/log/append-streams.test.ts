@@ -103,7 +103,7 @@ function serve(kind: "stream" | "batch", limits = options) {
     signal: stop.signal,
     ...marks,
     scope: everyLog,
-    visit: new AuthContext({}, "grpc", () => ""),
+    auth: new AuthContext({}, "grpc", () => ""),
   };
   const call = new Call<ProduceResponse | BatchResponse>();
   const served =

@@ -57,7 +57,7 @@ describe.each([
       controller: new AbortController(),
       cut: () => undefined,
       scope: everyLog,
-      visit: new AuthContext({}, "grpc", () => ""),
+      auth: new AuthContext({}, "grpc", () => ""),
     };
     const call = new Call();
     const failures: unknown[] = [];

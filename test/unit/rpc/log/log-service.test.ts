@@ -49,7 +49,7 @@ const marks = {
   controller: new AbortController(),
   cut: () => undefined,
   scope: everyLog,
-  visit: new AuthContext({}, "grpc", () => ""),
+  auth: new AuthContext({}, "grpc", () => ""),
 };
 
 async function produce(

@@ -115,13 +115,13 @@ test("a restore notices a forked original by its markers", async () => {
   const source = await startSource({}, patient);
   await runCopy(source, 5);
   await restart(source);
-  const { rival, index } = await source.restore();
-  expect(await faultyKeys(source)).toEqual([rival?.key]);
+  const { foreignMarker, index } = await source.restore();
+  expect(await faultyKeys(source)).toEqual([foreignMarker?.key]);
   await source.fill(20);
   await expect(source.restore()).rejects.toThrow(`anyway, add --before-entry ${index + 1}.`);
-  expect((await source.restore({ beforeEntry: index + 1 })).rival).toBeDefined();
+  expect((await source.restore({ beforeEntry: index + 1 })).foreignMarker).toBeDefined();
   const untilMs = source.bases()[0]?.atMs;
-  expect((await source.restore({ untilMs })).rival).toBeUndefined();
+  expect((await source.restore({ untilMs })).foreignMarker).toBeUndefined();
 });
 
 test("a cluster knows its marker after more elections than it remembers", async () => {

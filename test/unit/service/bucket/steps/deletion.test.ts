@@ -228,15 +228,15 @@ describe("a leftover", () => {
     [[nameAt(0, { writer: writerIds.first })], 0, "spare"],
     [[], 1, "spare"],
     [[], 0, "due"],
-  ])("with the twins %j and %i segments is %s", async (twins, count, fate) => {
+  ])("with the duplicates %j and %i segments is %s", async (duplicates, count, fate) => {
     const { parts } = await start({ segments: [localAt(0)].slice(0, count) });
-    const leftover = { name: nameAt(0), bytes: 1, isOwn: true, twins };
+    const leftover = { name: nameAt(0), bytes: 1, isOwn: true, duplicates };
     expect(await orphanStatusOf(parts, leftover, { floor: 90, due: new Set() })).toBe(fate);
   });
 
   test("without a mark stays if any byte differs from its twin, or that is missing", async () => {
     const { parts, plant, store } = await start({});
-    const leftover = { name: "a", bytes: 21, isOwn: false, twins: ["b"] };
+    const leftover = { name: "a", bytes: 21, isOwn: false, duplicates: ["b"] };
     const fate = async () => orphanStatusOf(parts, leftover, { floor: 90, due: new Set("b") });
     plant("a", Buffer.alloc(17));
     expect(await fate()).toBe("unknown");
@@ -253,7 +253,7 @@ describe("a leftover", () => {
     inventory.add({ name, bytes: 5 });
     inventory.add({ name: twin, bytes: 6 });
     const known = [twin, nameAt(1), nameAt(0, { generation: 1 })];
-    expect(withDuplicates([{ name, isOwn }], known, inventory)[0]?.twins).toEqual(
+    expect(withDuplicates([{ name, isOwn }], known, inventory)[0]?.duplicates).toEqual(
       isOwn ? [twin] : [],
     );
   });
