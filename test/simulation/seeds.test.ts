@@ -63,6 +63,7 @@ const rareCases = {
   "unwritten records take the room": runOf("liveness", 2033105510),
   "a worker's node is cut off from a new leader": runOf("liveness", 3135),
   "a request to declare a schedule arrives late": runOf("schedules", 1331181201),
+  "schedules fill segments faster than a copy uploads them": runOf("bucket", 160345934),
   "appends wait for a lookup while their client deletes the log": runOf("pipelines", 791951095),
   "a new node replaces a learner that has just moved": runOf("pipelines", 17),
   "a leader is replaced while it waits for copies": runOf("careless", 1852),

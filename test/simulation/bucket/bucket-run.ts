@@ -178,14 +178,14 @@ export class BucketRun {
 
   /** Waits until a cluster has done its work, and has deleted all that it doesn't need now. */
   async #tidy(objects: ClusterObjects): Promise<void> {
-    const { appliedIndex } = objects.state;
+    const goal = objects.state;
     // With wrong clocks, an object may be retired for hours. Before a mishap, the backup is kept
     // for longer than the run takes.
     const keepsRetired = !this.#world.wallClocks.areTrusted || this.#plan.mishap !== undefined;
     const unneeded = new Set(objects.unneeded(keepsRetired));
     for (;;) {
       const orphan = objects.unneeded(keepsRetired).find((name) => unneeded.has(name));
-      const left = objects.workLeft(appliedIndex) ?? (orphan && `${orphan} isn't deleted`);
+      const left = objects.workLeft(goal) ?? (orphan && `${orphan} isn't deleted`);
       if (left === undefined) return;
       this.awaited = `${objects.nodes.map(({ name }) => name).join(" ")}: ${left}`;
       await sleep(this.#clock, lookMs);

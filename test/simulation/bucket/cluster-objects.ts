@@ -8,6 +8,7 @@ import { segmentOfObject } from "../../../src/storage/bucket/objects.js";
 import { allSegments, emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { BaseRow, Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { segmentPath } from "../../../src/storage/commit-log/segment.js";
+import type { SegmentId } from "../../../src/storage/commit-log/segment-ref.js";
 import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
 import type { World } from "../world.js";
 import { baseFolderOf, journalEntriesOf, reachOf } from "./contents.js";
@@ -183,30 +184,41 @@ export class ClusterObjects {
     );
   }
 
-  /** Describes what a healthy cluster still has to do, for its backup to reach this entry. */
-  workLeft(index: number): string | undefined {
+  /**
+   * Describes what a healthy cluster still has to upload or evict of an earlier state. Segments
+   * that began later don't count, because schedules keep appending, so the backlog may never be
+   * empty.
+   */
+  workLeft(goal: Checkpoint): string | undefined {
+    const index = goal.appliedIndex;
+    const newest = new Map(allSegments(goal).map(({ log, baseOffset }) => [log, baseOffset]));
+    const isDue = ({ log, baseOffset }: SegmentId): boolean =>
+      baseOffset <= (newest.get(log) ?? -1);
     const { bucket, named, segments } = this.state;
     if (bucket?.address === undefined) return "no leader has attached the bucket";
     if (bucket.sources !== undefined) return "the objects of the former cluster aren't copied";
     const logs = [segments, ...(named?.logs ?? []).map(({ state }) => state.segments)];
-    const fresh = logs.flatMap((refs) => refs.slice(0, -1)).find((ref) => !ref.stored);
+    const fresh = logs
+      .flatMap((refs) => refs.slice(0, -1))
+      .find((ref) => isDue(ref) && !ref.stored);
     if (fresh !== undefined) return `${segmentPath(fresh)} has no object`;
     const reach = this.restorableIndex;
     if (this.#world.plan.options.backupKeepMs > 0 && reach < index) {
       return `the backup reaches entry ${reach}, not ${index}`;
     }
-    const evicted = logs.flat().filter(({ isEvicted }) => isEvicted === true);
+    const evicted = logs.flat().filter((ref) => isDue(ref) && ref.isEvicted === true);
     for (const { name, disk } of this.nodes) {
       const path = evicted.map(segmentPath).find((each) => disk.snapshotBytes(each) !== undefined);
       if (path !== undefined) return `${name} still has the evicted file ${path}`;
     }
-    return this.#unevicted();
+    return this.#unevicted(isDue);
   }
 
-  #unevicted(): string | undefined {
+  #unevicted(isDue: (id: SegmentId) => boolean): string | undefined {
     for (const { row, state } of this.state.named?.logs ?? []) {
       const { localBytes = 0, compact = false } = row;
-      const [, ...newer] = state.segments.filter(({ isEvicted }) => isEvicted !== true);
+      const [oldest, ...newer] = state.segments.filter(({ isEvicted }) => isEvicted !== true);
+      if (oldest === undefined || !isDue(oldest)) continue;
       const bytes = newer.reduce((sum, ref) => sum + ref.bytes, 0);
       if (compact || localBytes === 0 || bytes <= localBytes) continue;
       return `the log ${row.name} has more than ${localBytes} bytes on the disks`;

@@ -113,7 +113,7 @@ export class Copy {
     const { objects } = this.#run;
     await scribe.write(9);
     const { appliedIndex } = objects.state;
-    while ((this.#run.awaited = objects.workLeft(appliedIndex) ?? "") !== "")
+    while ((this.#run.awaited = objects.workLeft({ ...objects.state, appliedIndex }) ?? "") !== "")
       await scribe.pause(100);
   }
 
