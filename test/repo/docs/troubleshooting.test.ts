@@ -67,8 +67,10 @@ const releasedLinks = [
   "docs/troubleshooting.md#the-backup-is-in-doubt",
   "docs/troubleshooting.md#the-bucket-fails",
   "docs/troubleshooting.md#the-bucket-isnt-used",
+  "docs/troubleshooting.md#the-disk-is-filling-up",
   "docs/troubleshooting.md#the-disk-is-full",
   "docs/troubleshooting.md#the-scrub-is-overdue",
+  "docs/troubleshooting.md#there-are-two-leaders",
   "docs/troubleshooting.md#there-is-no-leader",
   "docs/troubleshooting.md#writes-time-out",
 ];
