@@ -121,15 +121,8 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
     const checkpoint = parts.replacesSource === true ? replacing(copy, clusterId, state) : copy;
     const fork = catalog.forks.findLast(({ last }) => last < base.index);
     const holes = bad.map(({ ref }) => ref);
-    return {
-      ...replayed,
-      checkpoint,
-      lost,
-      holes,
-      fork,
-      foreignMarker,
-      sourceClusterId: clusterId,
-    };
+    const found = { lost, holes, fork, foreignMarker };
+    return { ...replayed, ...found, checkpoint, sourceClusterId: clusterId };
   };
   try {
     const bootstrap = async () => bootstrapCluster(parts, { ids, bytes: 0 }, write);
