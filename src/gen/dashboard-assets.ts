@@ -913,162 +913,162 @@ te"},isDangerous:!0,children:"Delete"})}var _c=1e3,xc=e=>H(["logs",e],{tab:"\
 schedules"}),Vp=[{title:"Name",cell:({log:e,name:t})=>s(M,{children:[s("a",{\
 href:xc(e),children:S(t)}),s("span",{class:"sub",children:S(e)})]}),rank:({n\
 ame:e})=>e},...wa,{title:"Actions",kind:"actions",cell:e=>s(Ip,{row:e})}],Fp\
-=async(e,t)=>{let n=await e.list(["logs"]);return{logs:n,survey:await tc(n,a\
-sync({name:r,id:i})=>{let a=A(["logs",r,"schedules"],{logId:i,limit:_c});ret\
-urn e.json(a).catch(l=>{if(!["unknown-log","permission-denied"].includes(ht(\
-l).code))throw l;return{schedules:[],next:null}})},t?.survey)}};function kc(\
-){let e=J("schedules",Fp,{everyMs:5e3}),{logs:t=[],survey:n}=e.value??{},o=J\
-t(()=>n&&t.flatMap(r=>n.get(r.id)?.schedules.map(i=>({...i,owner:r}))??[]),[\
-n]);return s(M,{children:[s(Je,{title:"Schedules"}),s(B,{of:e,what:"the sche\
-dules"}),n&&n.size<t.length&&s("p",{class:"notice plain",children:[s("strong\
-",{children:"Still looking."})," So far, the list covers ",k(n.size)," of","\
- ",k(t.length)," logs."]}),t.filter(({id:r})=>n?.get(r)?.next!=null).map(({n\
-ame:r})=>s("p",{class:"notice plain",children:["The log ",s("a",{href:xc(r),\
-children:S(r)})," has more than the"," ",k(_c)," schedules in this list."]})\
-),s(_t,{title:"All schedules",columns:Vp,rows:o,hasFailed:e.problem!==void 0\
-,idOf:({owner:r,name:i})=>\`\${r.id}/\${i}\`,textOf:({log:r,name:i})=>\`\${r\
-}/\${i}\`,order:"Name",empty:"There are no schedules. You can create one on \
-the page of a log."})]})}function Ip({row:{owner:e,name:t}}){return s(va,{lo\
-g:e,name:t,refusal:wt(e.name)})}var qp={error:"bad",warning:"warn",info:"pla\
-in"};function Jr(e=!1){let t="cluster/explain";return J(t,async o=>o.json(t)\
-,{everyMs:1e4,isPaused:e}).value}function Sc({codes:e}){let t=Jr()?.findings\
-??[];return s(Qr,{findings:t.filter(({code:n})=>e.includes(n))})}function Qr\
-({findings:e}){return e.length===0?null:s(te,{id:"findings",title:"Findings"\
-,children:s("ul",{class:"card-body",children:e.map(({code:t,severity:n,detai\
-l:o,action:r})=>s("li",{children:[s(Le,{tone:qp[n],children:t})," ",S(o),s("\
-span",{class:"sub",children:S(r)})]}))})})}function Pc(e){return e?.findings\
-.filter(({code:t})=>/^(bucket|backup|local)-/.test(t))??[]}function Cc(){let\
-[e,t]=re(!1),n=Jr(e),o=Pc(n),r=n!==void 0&&!n.bucket&&o.length===0;return Ze\
-(()=>t(r),[r]),s(M,{children:[o.some(({severity:i})=>i!=="info")&&s(fn,{chil\
-dren:s("p",{class:"notice warn",children:[s("strong",{children:"The bucket n\
-eeds attention."})," See the findings at the end of this page."]})}),s(Qr,{f\
-indings:o})]})}function Mc({of:e}){if(e?.bucket===void 0)return null;let{add\
-ress:t,backupLagMs:n,pendingBytes:o,verifiedAt:r}=e.bucket,i=Pc(e).find(({se\
-verity:f})=>f!=="info"),a=e.findings.some(({code:f})=>f==="backup-behind"),l\
-=n===0?"up to date":\`\${He(n??0)} behind\`,u=i?s(Le,{tone:i.severity==="err\
-or"?"bad":"warn",children:i.code}):e.source==="leader"&&s(Le,{tone:"good",ch\
-ildren:"OK"});return s(te,{id:"bucket",title:"Bucket",tools:u,children:s("di\
-v",{class:"card-body",children:s(Ce,{as:"list",facts:[["Address",s("code",{c\
-hildren:S(t)})],["Backup",n===null?"the leader reports none":l,a&&"warn"],["\
-Segments to upload",ge(o,Xe)],["Last verified",r?Tt(Date.parse(r)):"not yet"\
-]]})})})}function Rc(e,t){if(t.every(({localOffset:l})=>l===void 0))return[]\
-;let{localMs:n=0,localBytes:o=0,localOffset:r}=e,i=Xe(ae(t,l=>l.localBytesUs\
-ed??l.bytes)),a=t.length===1?\`, from offset \${ge(r,k)}\`:"";return[["Local\
- retention by age",n===0?"no limit":mn(n)],["Local retention by size",o===0?\
-"no limit":Xe(o)],["Local disk usage",\`\${i} of \${Xe(ae(t,({bytes:l})=>l))\
-}\${a}\`]]}var Hp="uplot",Jp="u-hz",Qp="u-vt",zp="u-title",Wp="u-wrap",Bp="u\
--under",Gp="u-over",Kp="u-axis",xo="u-off",Up="u-select",Yp="u-cursor-x",Zp=\
-"u-cursor-y",Xp="u-cursor-pt",eg="u-legend",tg="u-live",ng="u-inline",og="u-\
-series",rg="u-marker",Nc="u-label",sg="u-value",Wr="width",Br="height";var T\
-c="bottom",lr="left",_a="right",Va="#000",Lc=Va+"0",xa="mousemove",Oc="mouse\
-down",ka="mouseup",Dc="mouseenter",jc="mouseleave",$c="dblclick",ig="resize"\
-,ag="scroll",Ac="change",Qs="dppxchange",Fa="--",gr=typeof window<"u",Ra=gr?\
-document:null,cr=gr?window:null,lg=gr?navigator:null,Se,Is;function Na(){let\
- e=devicePixelRatio;Se!=e&&(Se=e,Is&&La(Ac,Is,Na),Is=matchMedia(\`(min-resol\
-ution: \${Se-.001}dppx) and (max-resolution: \${Se+.001}dppx)\`),ko(Ac,Is,Na\
-),cr.dispatchEvent(new CustomEvent(Qs)))}function Bt(e,t){if(t!=null){let n=\
-e.classList;!n.contains(t)&&n.add(t)}}function Ta(e,t){let n=e.classList;n.c\
-ontains(t)&&n.remove(t)}function Ve(e,t,n){e.style[t]=n+"px"}function pn(e,t\
-,n,o){let r=Ra.createElement(e);return t!=null&&Bt(r,t),n?.insertBefore(r,o)\
-,r}function rn(e,t){return pn("div",e,t)}var Ec=new WeakMap;function Cn(e,t,\
-n,o,r){let i="translate("+t+"px,"+n+"px)",a=Ec.get(e);i!=a&&(e.style.transfo\
-rm=i,Ec.set(e,i),t<0||n<0||t>o||n>r?Bt(e,xo):Ta(e,xo))}var Vc=new WeakMap;fu\
-nction Fc(e,t,n){let o=t+n,r=Vc.get(e);o!=r&&(Vc.set(e,o),e.style.background\
-=t,e.style.borderColor=n)}var Ic=new WeakMap;function qc(e,t,n,o){let r=t+""\
-+n,i=Ic.get(e);r!=i&&(Ic.set(e,r),e.style.height=n+"px",e.style.width=t+"px"\
-,e.style.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var Ia={p\
-assive:!0},ug={...Ia,capture:!0};function ko(e,t,n,o){t.addEventListener(e,n\
-,o?ug:Ia)}function La(e,t,n,o){t.removeEventListener(e,n,Ia)}gr&&Na();functi\
-on gn(e,t,n,o){let r;n=n||0,o=o||t.length-1;let i=o<=2147483647;for(;o-n>1;)\
-r=i?n+o>>1:Gt((n+o)/2),t[r]<e?n=r:o=r;return e-t[n]<=t[o]-e?n:o}function gd(\
-e){return(n,o,r)=>{let i=-1,a=-1;for(let l=o;l<=r;l++)if(e(n[l])){i=l;break}\
-for(let l=r;l>=o;l--)if(e(n[l])){a=l;break}return[i,a]}}var hd=e=>e!=null,yd\
-=e=>e!=null&&e>0,Bs=gd(hd),cg=gd(yd);function dg(e,t,n,o=0,r=!1){let i=r?cg:\
-Bs,a=r?yd:hd;[t,n]=i(e,t,n);let l=e[t],u=e[t];if(t>-1)if(o==1)l=e[t],u=e[n];\
-else if(o==-1)l=e[n],u=e[t];else for(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<l\
-?l=d:d>u&&(u=d))}return[l??Oe,u??-Oe]}function Gs(e,t,n,o){let r=Qc(e),i=Qc(\
-t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Fn:bd,l=r==1?Gt:sn,u=i=\
-=1?sn:Gt,f=l(a(lt(e))),d=u(a(lt(t))),p=dr(n,f),y=dr(n,d);return n==10&&(f<0&\
-&(p=De(p,-f)),d<0&&(y=De(y,-d))),o||n==2?(e=p*r,t=y*i):(e=xd(e,p),t=Ks(t,y))\
-,[e,t]}function qa(e,t,n,o){let r=Gs(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r\
-[1]=0),r}var Ha=.1,Hc={mode:3,pad:Ha},Kr={pad:0,soft:null,mode:0},fg={min:Kr\
-,max:Kr};function zs(e,t,n,o){return Us(n)?Jc(e,t,n):(Kr.pad=n,Kr.soft=o?0:n\
-ull,Kr.mode=o?3:0,Jc(e,t,fg))}function _e(e,t){return e??t}function mg(e,t,n\
-){for(t=_e(t,0),n=_e(n,e.length-1);t<=n;){if(e[t]!=null)return!0;t++}return!\
-1}function Jc(e,t,n){let o=n.min,r=n.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.\
-hard,-Oe),u=_e(r.hard,Oe),f=_e(o.soft,Oe),d=_e(r.soft,-Oe),p=_e(o.mode,0),y=\
-_e(r.mode,0),b=t-e,x=Fn(b),R=Ot(lt(e),lt(t)),C=Fn(R),L=lt(C-x);(b<1e-24||L>1\
-0)&&(b=0,(e==0||t==0)&&(b=1e-24,p==2&&f!=Oe&&(i=0),y==2&&d!=-Oe&&(a=0)));let\
- _=b||R||1e3,j=Fn(_),N=dr(10,Gt(j)),ne=_*(b==0?e==0?.1:1:i),F=De(xd(e-ne,N/1\
-0),24),ie=e>=f&&(p==1||p==3&&F<=f||p==2&&F>=f)?f:Oe,U=Ot(l,F<ie&&e>=ie?ie:hn\
-(ie,F)),le=_*(b==0?t==0?.1:1:a),Y=De(Ks(t+le,N/10),24),D=t<=d&&(y==1||y==3&&\
-Y>=d||y==2&&Y<=d)?d:-Oe,X=hn(u,Y>D&&t<=D?D:Ot(D,Y));return U==X&&U==0&&(X=10\
-0),[U,X]}var pg=new Intl.NumberFormat(gr?lg.language:"en-US"),Ja=e=>pg.forma\
-t(e),Kt=Math,Js=Kt.PI,lt=Kt.abs,Gt=Kt.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min\
-,Ot=Kt.max,dr=Kt.pow,Qc=Kt.sign,Fn=Kt.log10,bd=Kt.log2,gg=(e,t=1)=>Kt.sinh(e\
-)*t,Sa=(e,t=1)=>Kt.asinh(e/t),Oe=1/0;function zc(e){return(Fn((e^e>>31)-(e>>\
-31))|0)+1}function Oa(e,t,n){return hn(Ot(e,t),n)}function wd(e){return type\
-of e=="function"}function me(e){return wd(e)?e:()=>e}var hg=()=>{},vd=e=>e,_\
-d=(e,t)=>t,yg=e=>null,Wc=e=>!0,Bc=(e,t)=>e==t,bg=/\\.\\d*?(?=9{6,}|0{6,})/gm\
-,So=e=>{if(Sd(e)||to.has(e))return e;let t=\`\${e}\`,n=t.match(bg);if(n==nul\
-l)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[r,i]=t.split("e")\
-;return+\`\${So(r)}e\${i}\`}return De(e,o)};function vo(e,t){return So(De(So\
-(e/t))*t)}function Ks(e,t){return So(sn(So(e/t))*t)}function xd(e,t){return \
-So(Gt(So(e/t))*t)}function De(e,t=0){if(Sd(e))return e;let n=10**t,o=e*n*(1+\
-Number.EPSILON);return at(o)/n}var to=new Map;function kd(e){return((""+e).s\
-plit(".")[1]||"").length}function Yr(e,t,n,o){let r=[],i=o.map(kd);for(let a\
-=t;a<n;a++){let l=lt(a),u=De(dr(e,a),l);for(let f=0;f<o.length;f++){let d=e=\
-=10?+\`\${o[f]}e\${a}\`:o[f]*u,p=(a>=0?0:l)+(a>=i[f]?0:i[f]),y=e==10?d:De(d,\
-p);r.push(y),to.set(y,p)}}return r}var Ur={},Qa=[],fr=[null,null],eo=Array.i\
-sArray,Sd=Number.isInteger,wg=e=>e===void 0;function Gc(e){return typeof e==\
-"string"}function Us(e){let t=!1;if(e!=null){let n=e.constructor;t=n==null||\
-n==Object}return t}function vg(e){return e!=null&&typeof e=="object"}var _g=\
-Object.getPrototypeOf(Uint8Array),Pd="__proto__";function mr(e,t=Us){let n;i\
-f(eo(e)){let o=e.find(r=>r!=null);if(eo(o)||t(o)){n=Array(e.length);for(let \
-r=0;r<e.length;r++)n[r]=mr(e[r],t)}else n=e.slice()}else if(e instanceof _g)\
-n=e.slice();else if(t(e)){n={};for(let o in e)o!=Pd&&(n[o]=mr(e[o],t))}else \
-n=e;return n}function tt(e){let t=arguments;for(let n=1;n<t.length;n++){let \
-o=t[n];for(let r in o)r!=Pd&&(Us(e[r])?tt(e[r],mr(o[r])):e[r]=mr(o[r]))}retu\
-rn e}var xg=0,kg=1,Sg=2;function Pg(e,t,n){for(let o=0,r,i=-1;o<t.length;o++\
-){let a=t[o];if(a>i){for(r=a-1;r>=0&&e[r]==null;)e[r--]=null;for(r=a+1;r<n&&\
-e[r]==null;)e[i=r++]=null}}}function Cg(e,t){if(Ng(e)){let a=e[0].slice();fo\
-r(let l=1;l<e.length;l++)a.push(...e[l].slice(1));return Tg(a[0])||(a=Rg(a))\
-,a}let n=new Set;for(let a=0;a<e.length;a++){let u=e[a][0],f=u.length;for(le\
-t d=0;d<f;d++)n.add(u[d])}let o=[Array.from(n).sort((a,l)=>a-l)],r=o[0].leng\
-th,i=new Map;for(let a=0;a<r;a++)i.set(o[0][a],a);for(let a=0;a<e.length;a++\
-){let l=e[a],u=l[0];for(let f=1;f<l.length;f++){let d=l[f],p=Array(r).fill(v\
-oid 0),y=t?t[a][f]:kg,b=[];for(let x=0;x<d.length;x++){let R=d[x],C=i.get(u[\
-x]);R===null?y!=xg&&(p[C]=R,y==Sg&&b.push(C)):p[C]=R}Pg(p,b,r),o.push(p)}}re\
-turn o}var Mg=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMi\
-crotask;function Rg(e){let t=e[0],n=t.length,o=Array(n);for(let i=0;i<o.leng\
-th;i++)o[i]=i;o.sort((i,a)=>t[i]-t[a]);let r=[];for(let i=0;i<e.length;i++){\
-let a=e[i],l=Array(n);for(let u=0;u<n;u++)l[u]=a[o[u]];r.push(l)}return r}fu\
-nction Ng(e){let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let r=e[o]\
-[0];if(r.length!=n)return!1;if(r!=t){for(let i=0;i<n;i++)if(r[i]!=t[i])retur\
-n!1}}return!0}function Tg(e,t=100){let n=e.length;if(n<=1)return!0;let o=0,r\
-=n-1;for(;o<=r&&e[o]==null;)o++;for(;r>=o&&e[r]==null;)r--;if(r<=o)return!0;\
-let i=Ot(1,Gt((r-o+1)/t));for(let a=e[o],l=o+i;l<=r;l+=i){let u=e[l];if(u!=n\
-ull){if(u<=a)return!1;a=u}}return!0}var Cd=["January","February","March","Ap\
-ril","May","June","July","August","September","October","November","December\
-"],Md=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday\
-"];function Rd(e){return e.slice(0,3)}var Lg=Md.map(Rd),Og=Cd.map(Rd),Dg={MM\
-MM:Cd,MMM:Og,WWWW:Md,WWW:Lg};function zr(e){return(e<10?"0":"")+e}function j\
-g(e){return(e<10?"00":e<100?"0":"")+e}var $g={YYYY:e=>e.getFullYear(),YY:e=>\
-(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.\
-MMM[e.getMonth()],MM:e=>zr(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>zr(e.ge\
-tDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.\
-getDay()],HH:e=>zr(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();\
-return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHour\
-s()>=12?"pm":"am",a:e=>e.getHours()>=12?"p":"a",mm:e=>zr(e.getMinutes()),m:e\
-=>e.getMinutes(),ss:e=>zr(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>jg(e.ge\
-tMilliseconds())};function za(e,t){t=t||Dg;let n=[],o=/\\{([a-z]+)\\}|[^{]+/\
-gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="{"?$g[r[1]]:r[0]);return i=>{let a="\
-";for(let l=0;l<n.length;l++)a+=typeof n[l]=="string"?n[l]:n[l](i,t);return \
-a}}var Ag=new Intl.DateTimeFormat().resolvedOptions().timeZone;function Eg(e\
-,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*\
-6e4):t==Ag?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMill\
-iseconds(e.getMilliseconds())),n}var Nd=e=>e%1==0,Ws=[1,2,2.5,5],Vg=Yr(10,-3\
-2,0,Ws),Td=Yr(10,0,32,Ws),Fg=Td.filter(Nd),_o=Vg.concat(Td),Wa=\`
+=async(e,t)=>{let n=await e.list(["logs"]);return{logs:n,scan:await tc(n,asy\
+nc({name:r,id:i})=>{let a=A(["logs",r,"schedules"],{logId:i,limit:_c});retur\
+n e.json(a).catch(l=>{if(!["unknown-log","permission-denied"].includes(ht(l)\
+.code))throw l;return{schedules:[],next:null}})},t?.scan)}};function kc(){le\
+t e=J("schedules",Fp,{everyMs:5e3}),{logs:t=[],scan:n}=e.value??{},o=Jt(()=>\
+n&&t.flatMap(r=>n.get(r.id)?.schedules.map(i=>({...i,owner:r}))??[]),[n]);re\
+turn s(M,{children:[s(Je,{title:"Schedules"}),s(B,{of:e,what:"the schedules"\
+}),n&&n.size<t.length&&s("p",{class:"notice plain",children:[s("strong",{chi\
+ldren:"Still looking."})," So far, the list covers ",k(n.size)," of"," ",k(t\
+.length)," logs."]}),t.filter(({id:r})=>n?.get(r)?.next!=null).map(({name:r}\
+)=>s("p",{class:"notice plain",children:["The log ",s("a",{href:xc(r),childr\
+en:S(r)})," has more than the"," ",k(_c)," schedules in this list."]})),s(_t\
+,{title:"All schedules",columns:Vp,rows:o,hasFailed:e.problem!==void 0,idOf:\
+({owner:r,name:i})=>\`\${r.id}/\${i}\`,textOf:({log:r,name:i})=>\`\${r}/\${i\
+}\`,order:"Name",empty:"There are no schedules. You can create one on the pa\
+ge of a log."})]})}function Ip({row:{owner:e,name:t}}){return s(va,{log:e,na\
+me:t,refusal:wt(e.name)})}var qp={error:"bad",warning:"warn",info:"plain"};f\
+unction Jr(e=!1){let t="cluster/explain";return J(t,async o=>o.json(t),{ever\
+yMs:1e4,isPaused:e}).value}function Sc({codes:e}){let t=Jr()?.findings??[];r\
+eturn s(Qr,{findings:t.filter(({code:n})=>e.includes(n))})}function Qr({find\
+ings:e}){return e.length===0?null:s(te,{id:"findings",title:"Findings",child\
+ren:s("ul",{class:"card-body",children:e.map(({code:t,severity:n,detail:o,ac\
+tion:r})=>s("li",{children:[s(Le,{tone:qp[n],children:t})," ",S(o),s("span",\
+{class:"sub",children:S(r)})]}))})})}function Pc(e){return e?.findings.filte\
+r(({code:t})=>/^(bucket|backup|local)-/.test(t))??[]}function Cc(){let[e,t]=\
+re(!1),n=Jr(e),o=Pc(n),r=n!==void 0&&!n.bucket&&o.length===0;return Ze(()=>t\
+(r),[r]),s(M,{children:[o.some(({severity:i})=>i!=="info")&&s(fn,{children:s\
+("p",{class:"notice warn",children:[s("strong",{children:"The bucket needs a\
+ttention."})," See the findings at the end of this page."]})}),s(Qr,{finding\
+s:o})]})}function Mc({of:e}){if(e?.bucket===void 0)return null;let{address:t\
+,backupLagMs:n,pendingBytes:o,verifiedAt:r}=e.bucket,i=Pc(e).find(({severity\
+:f})=>f!=="info"),a=e.findings.some(({code:f})=>f==="backup-behind"),l=n===0\
+?"up to date":\`\${He(n??0)} behind\`,u=i?s(Le,{tone:i.severity==="error"?"b\
+ad":"warn",children:i.code}):e.source==="leader"&&s(Le,{tone:"good",children\
+:"OK"});return s(te,{id:"bucket",title:"Bucket",tools:u,children:s("div",{cl\
+ass:"card-body",children:s(Ce,{as:"list",facts:[["Address",s("code",{childre\
+n:S(t)})],["Backup",n===null?"the leader reports none":l,a&&"warn"],["Segmen\
+ts to upload",ge(o,Xe)],["Last verified",r?Tt(Date.parse(r)):"not yet"]]})})\
+})}function Rc(e,t){if(t.every(({localOffset:l})=>l===void 0))return[];let{l\
+ocalMs:n=0,localBytes:o=0,localOffset:r}=e,i=Xe(ae(t,l=>l.localBytesUsed??l.\
+bytes)),a=t.length===1?\`, from offset \${ge(r,k)}\`:"";return[["Local reten\
+tion by age",n===0?"no limit":mn(n)],["Local retention by size",o===0?"no li\
+mit":Xe(o)],["Local disk usage",\`\${i} of \${Xe(ae(t,({bytes:l})=>l))}\${a}\
+\`]]}var Hp="uplot",Jp="u-hz",Qp="u-vt",zp="u-title",Wp="u-wrap",Bp="u-under\
+",Gp="u-over",Kp="u-axis",xo="u-off",Up="u-select",Yp="u-cursor-x",Zp="u-cur\
+sor-y",Xp="u-cursor-pt",eg="u-legend",tg="u-live",ng="u-inline",og="u-series\
+",rg="u-marker",Nc="u-label",sg="u-value",Wr="width",Br="height";var Tc="bot\
+tom",lr="left",_a="right",Va="#000",Lc=Va+"0",xa="mousemove",Oc="mousedown",\
+ka="mouseup",Dc="mouseenter",jc="mouseleave",$c="dblclick",ig="resize",ag="s\
+croll",Ac="change",Qs="dppxchange",Fa="--",gr=typeof window<"u",Ra=gr?docume\
+nt:null,cr=gr?window:null,lg=gr?navigator:null,Se,Is;function Na(){let e=dev\
+icePixelRatio;Se!=e&&(Se=e,Is&&La(Ac,Is,Na),Is=matchMedia(\`(min-resolution:\
+ \${Se-.001}dppx) and (max-resolution: \${Se+.001}dppx)\`),ko(Ac,Is,Na),cr.d\
+ispatchEvent(new CustomEvent(Qs)))}function Bt(e,t){if(t!=null){let n=e.clas\
+sList;!n.contains(t)&&n.add(t)}}function Ta(e,t){let n=e.classList;n.contain\
+s(t)&&n.remove(t)}function Ve(e,t,n){e.style[t]=n+"px"}function pn(e,t,n,o){\
+let r=Ra.createElement(e);return t!=null&&Bt(r,t),n?.insertBefore(r,o),r}fun\
+ction rn(e,t){return pn("div",e,t)}var Ec=new WeakMap;function Cn(e,t,n,o,r)\
+{let i="translate("+t+"px,"+n+"px)",a=Ec.get(e);i!=a&&(e.style.transform=i,E\
+c.set(e,i),t<0||n<0||t>o||n>r?Bt(e,xo):Ta(e,xo))}var Vc=new WeakMap;function\
+ Fc(e,t,n){let o=t+n,r=Vc.get(e);o!=r&&(Vc.set(e,o),e.style.background=t,e.s\
+tyle.borderColor=n)}var Ic=new WeakMap;function qc(e,t,n,o){let r=t+""+n,i=I\
+c.get(e);r!=i&&(Ic.set(e,r),e.style.height=n+"px",e.style.width=t+"px",e.sty\
+le.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var Ia={passive\
+:!0},ug={...Ia,capture:!0};function ko(e,t,n,o){t.addEventListener(e,n,o?ug:\
+Ia)}function La(e,t,n,o){t.removeEventListener(e,n,Ia)}gr&&Na();function gn(\
+e,t,n,o){let r;n=n||0,o=o||t.length-1;let i=o<=2147483647;for(;o-n>1;)r=i?n+\
+o>>1:Gt((n+o)/2),t[r]<e?n=r:o=r;return e-t[n]<=t[o]-e?n:o}function gd(e){ret\
+urn(n,o,r)=>{let i=-1,a=-1;for(let l=o;l<=r;l++)if(e(n[l])){i=l;break}for(le\
+t l=r;l>=o;l--)if(e(n[l])){a=l;break}return[i,a]}}var hd=e=>e!=null,yd=e=>e!\
+=null&&e>0,Bs=gd(hd),cg=gd(yd);function dg(e,t,n,o=0,r=!1){let i=r?cg:Bs,a=r\
+?yd:hd;[t,n]=i(e,t,n);let l=e[t],u=e[t];if(t>-1)if(o==1)l=e[t],u=e[n];else i\
+f(o==-1)l=e[n],u=e[t];else for(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<l?l=d:d\
+>u&&(u=d))}return[l??Oe,u??-Oe]}function Gs(e,t,n,o){let r=Qc(e),i=Qc(t);e==\
+t&&(r==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Fn:bd,l=r==1?Gt:sn,u=i==1?sn:\
+Gt,f=l(a(lt(e))),d=u(a(lt(t))),p=dr(n,f),y=dr(n,d);return n==10&&(f<0&&(p=De\
+(p,-f)),d<0&&(y=De(y,-d))),o||n==2?(e=p*r,t=y*i):(e=xd(e,p),t=Ks(t,y)),[e,t]\
+}function qa(e,t,n,o){let r=Gs(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0)\
+,r}var Ha=.1,Hc={mode:3,pad:Ha},Kr={pad:0,soft:null,mode:0},fg={min:Kr,max:K\
+r};function zs(e,t,n,o){return Us(n)?Jc(e,t,n):(Kr.pad=n,Kr.soft=o?0:null,Kr\
+.mode=o?3:0,Jc(e,t,fg))}function _e(e,t){return e??t}function mg(e,t,n){for(\
+t=_e(t,0),n=_e(n,e.length-1);t<=n;){if(e[t]!=null)return!0;t++}return!1}func\
+tion Jc(e,t,n){let o=n.min,r=n.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.hard,-\
+Oe),u=_e(r.hard,Oe),f=_e(o.soft,Oe),d=_e(r.soft,-Oe),p=_e(o.mode,0),y=_e(r.m\
+ode,0),b=t-e,x=Fn(b),R=Ot(lt(e),lt(t)),C=Fn(R),L=lt(C-x);(b<1e-24||L>10)&&(b\
+=0,(e==0||t==0)&&(b=1e-24,p==2&&f!=Oe&&(i=0),y==2&&d!=-Oe&&(a=0)));let _=b||\
+R||1e3,j=Fn(_),N=dr(10,Gt(j)),ne=_*(b==0?e==0?.1:1:i),F=De(xd(e-ne,N/10),24)\
+,ie=e>=f&&(p==1||p==3&&F<=f||p==2&&F>=f)?f:Oe,U=Ot(l,F<ie&&e>=ie?ie:hn(ie,F)\
+),le=_*(b==0?t==0?.1:1:a),Y=De(Ks(t+le,N/10),24),D=t<=d&&(y==1||y==3&&Y>=d||\
+y==2&&Y<=d)?d:-Oe,X=hn(u,Y>D&&t<=D?D:Ot(D,Y));return U==X&&U==0&&(X=100),[U,\
+X]}var pg=new Intl.NumberFormat(gr?lg.language:"en-US"),Ja=e=>pg.format(e),K\
+t=Math,Js=Kt.PI,lt=Kt.abs,Gt=Kt.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min,Ot=Kt\
+.max,dr=Kt.pow,Qc=Kt.sign,Fn=Kt.log10,bd=Kt.log2,gg=(e,t=1)=>Kt.sinh(e)*t,Sa\
+=(e,t=1)=>Kt.asinh(e/t),Oe=1/0;function zc(e){return(Fn((e^e>>31)-(e>>31))|0\
+)+1}function Oa(e,t,n){return hn(Ot(e,t),n)}function wd(e){return typeof e==\
+"function"}function me(e){return wd(e)?e:()=>e}var hg=()=>{},vd=e=>e,_d=(e,t\
+)=>t,yg=e=>null,Wc=e=>!0,Bc=(e,t)=>e==t,bg=/\\.\\d*?(?=9{6,}|0{6,})/gm,So=e=\
+>{if(Sd(e)||to.has(e))return e;let t=\`\${e}\`,n=t.match(bg);if(n==null)retu\
+rn e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[r,i]=t.split("e");retur\
+n+\`\${So(r)}e\${i}\`}return De(e,o)};function vo(e,t){return So(De(So(e/t))\
+*t)}function Ks(e,t){return So(sn(So(e/t))*t)}function xd(e,t){return So(Gt(\
+So(e/t))*t)}function De(e,t=0){if(Sd(e))return e;let n=10**t,o=e*n*(1+Number\
+.EPSILON);return at(o)/n}var to=new Map;function kd(e){return((""+e).split("\
+.")[1]||"").length}function Yr(e,t,n,o){let r=[],i=o.map(kd);for(let a=t;a<n\
+;a++){let l=lt(a),u=De(dr(e,a),l);for(let f=0;f<o.length;f++){let d=e==10?+\`\
+\${o[f]}e\${a}\`:o[f]*u,p=(a>=0?0:l)+(a>=i[f]?0:i[f]),y=e==10?d:De(d,p);r.pu\
+sh(y),to.set(y,p)}}return r}var Ur={},Qa=[],fr=[null,null],eo=Array.isArray,\
+Sd=Number.isInteger,wg=e=>e===void 0;function Gc(e){return typeof e=="string\
+"}function Us(e){let t=!1;if(e!=null){let n=e.constructor;t=n==null||n==Obje\
+ct}return t}function vg(e){return e!=null&&typeof e=="object"}var _g=Object.\
+getPrototypeOf(Uint8Array),Pd="__proto__";function mr(e,t=Us){let n;if(eo(e)\
+){let o=e.find(r=>r!=null);if(eo(o)||t(o)){n=Array(e.length);for(let r=0;r<e\
+.length;r++)n[r]=mr(e[r],t)}else n=e.slice()}else if(e instanceof _g)n=e.sli\
+ce();else if(t(e)){n={};for(let o in e)o!=Pd&&(n[o]=mr(e[o],t))}else n=e;ret\
+urn n}function tt(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];\
+for(let r in o)r!=Pd&&(Us(e[r])?tt(e[r],mr(o[r])):e[r]=mr(o[r]))}return e}va\
+r xg=0,kg=1,Sg=2;function Pg(e,t,n){for(let o=0,r,i=-1;o<t.length;o++){let a\
+=t[o];if(a>i){for(r=a-1;r>=0&&e[r]==null;)e[r--]=null;for(r=a+1;r<n&&e[r]==n\
+ull;)e[i=r++]=null}}}function Cg(e,t){if(Ng(e)){let a=e[0].slice();for(let l\
+=1;l<e.length;l++)a.push(...e[l].slice(1));return Tg(a[0])||(a=Rg(a)),a}let \
+n=new Set;for(let a=0;a<e.length;a++){let u=e[a][0],f=u.length;for(let d=0;d\
+<f;d++)n.add(u[d])}let o=[Array.from(n).sort((a,l)=>a-l)],r=o[0].length,i=ne\
+w Map;for(let a=0;a<r;a++)i.set(o[0][a],a);for(let a=0;a<e.length;a++){let l\
+=e[a],u=l[0];for(let f=1;f<l.length;f++){let d=l[f],p=Array(r).fill(void 0),\
+y=t?t[a][f]:kg,b=[];for(let x=0;x<d.length;x++){let R=d[x],C=i.get(u[x]);R==\
+=null?y!=xg&&(p[C]=R,y==Sg&&b.push(C)):p[C]=R}Pg(p,b,r),o.push(p)}}return o}\
+var Mg=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask\
+;function Rg(e){let t=e[0],n=t.length,o=Array(n);for(let i=0;i<o.length;i++)\
+o[i]=i;o.sort((i,a)=>t[i]-t[a]);let r=[];for(let i=0;i<e.length;i++){let a=e\
+[i],l=Array(n);for(let u=0;u<n;u++)l[u]=a[o[u]];r.push(l)}return r}function \
+Ng(e){let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let r=e[o][0];if(\
+r.length!=n)return!1;if(r!=t){for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}re\
+turn!0}function Tg(e,t=100){let n=e.length;if(n<=1)return!0;let o=0,r=n-1;fo\
+r(;o<=r&&e[o]==null;)o++;for(;r>=o&&e[r]==null;)r--;if(r<=o)return!0;let i=O\
+t(1,Gt((r-o+1)/t));for(let a=e[o],l=o+i;l<=r;l+=i){let u=e[l];if(u!=null){if\
+(u<=a)return!1;a=u}}return!0}var Cd=["January","February","March","April","M\
+ay","June","July","August","September","October","November","December"],Md=[\
+"Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];func\
+tion Rd(e){return e.slice(0,3)}var Lg=Md.map(Rd),Og=Cd.map(Rd),Dg={MMMM:Cd,M\
+MM:Og,WWWW:Md,WWW:Lg};function zr(e){return(e<10?"0":"")+e}function jg(e){re\
+turn(e<10?"00":e<100?"0":"")+e}var $g={YYYY:e=>e.getFullYear(),YY:e=>(e.getF\
+ullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.g\
+etMonth()],MM:e=>zr(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>zr(e.getDate()\
+),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay(\
+)],HH:e=>zr(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return \
+t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12\
+?"pm":"am",a:e=>e.getHours()>=12?"p":"a",mm:e=>zr(e.getMinutes()),m:e=>e.get\
+Minutes(),ss:e=>zr(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>jg(e.getMillis\
+econds())};function za(e,t){t=t||Dg;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;fo\
+r(;r=o.exec(e);)n.push(r[0][0]=="{"?$g[r[1]]:r[0]);return i=>{let a="";for(l\
+et l=0;l<n.length;l++)a+=typeof n[l]=="string"?n[l]:n[l](i,t);return a}}var \
+Ag=new Intl.DateTimeFormat().resolvedOptions().timeZone;function Eg(e,t){let\
+ n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t=\
+=Ag?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMillisecond\
+s(e.getMilliseconds())),n}var Nd=e=>e%1==0,Ws=[1,2,2.5,5],Vg=Yr(10,-32,0,Ws)\
+,Td=Yr(10,0,32,Ws),Fg=Td.filter(Nd),_o=Vg.concat(Td),Wa=\`
 \`,Ld="{YYYY}",Kc=Wa+Ld,Od="{M}/{D}",Gr=Wa+Od,qs=Gr+"/{YY}",Dd="{aa}",Ig="{h\
 }:{mm}",ur=Ig+Dd,Uc=Wa+ur,Yc=":{ss}",Me=null;function jd(e){let t=e*1e3,n=t*\
 60,o=n*60,r=o*24,i=r*30,a=r*365,u=(e==1?Yr(10,0,3,Ws).filter(Nd):Yr(10,-3,0,\

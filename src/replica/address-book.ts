@@ -7,21 +7,20 @@
  * after the member has reported its new address. So once the configuration changes a member's
  * address, this node uses the reported address only while messages arrive from the member.
  *
- * A node that connects, but isn't a member in this node's configuration, is a stranger. Strangers
- * are kept too, up to a limit. One of them may be the leader of a configuration that this node
- * hasn't received yet, and this node must answer that leader. A stranger is only dialled while
- * messages arrive from it. A silent stranger may be a removed member, whose address can belong to
- * another node by now.
+ * Nodes that connect, but aren't members in this node's configuration, are kept too, up to a limit.
+ * One of them may be the leader of a configuration that this node hasn't received yet, and this
+ * node must answer that leader. A non-member is only dialled while messages arrive from it. A
+ * silent one may be a removed member, whose address can belong to another node by now.
  */
 import type { Member, NodeId } from "../raft/index.js";
 import type { NodeInfo } from "./transport.js";
 
 /**
- * Maximum number of strangers to remember. The transport accepts streams from the same number of
- * nodes. To a new node, all members are strangers, and they connect at the same time. With a lower
+ * Maximum number of non-members to remember. The transport accepts streams from the same number of
+ * nodes. A new node knows none of the members yet, and they connect at the same time. With a lower
  * limit, the node could forget the leader before answering it.
  */
-const strangerCountMax = 128;
+const nonMemberCountMax = 128;
 
 export class AddressBook {
   /** What each node last reported about itself, least recent first. */
@@ -35,8 +34,8 @@ export class AddressBook {
    * arrive, the reported address is used. Otherwise, the configured address is used.
    */
   readonly #doubted = new Map<NodeId, boolean>();
-  /** For each stranger, whether messages were arriving from it when `peers` was last called. */
-  #strangers = new Map<NodeId, boolean>();
+  /** For each non-member, whether messages were arriving from it when `peers` was last called. */
+  #nonMembers = new Map<NodeId, boolean>();
   readonly #isInContact: (id: NodeId) => boolean;
 
   /**
@@ -51,7 +50,7 @@ export class AddressBook {
   hear(member: NodeInfo): boolean {
     const known = this.#heard.get(member.id);
     const wasDismissed =
-      this.#doubted.get(member.id) === false || this.#strangers.get(member.id) === false;
+      this.#doubted.get(member.id) === false || this.#nonMembers.get(member.id) === false;
     this.#doubted.delete(member.id);
     this.#heard.delete(member.id);
     this.#heard.set(member.id, {
@@ -78,11 +77,11 @@ export class AddressBook {
   }
 
   /**
-   * True if a doubted member or a stranger has fallen silent or come back, which changes the peers.
+   * True if a doubted member or a non-member has fallen silent or come back. That changes `peers`.
    */
   get isOutdated(): boolean {
-    if (this.#doubted.size === 0 && this.#strangers.size === 0) return false;
-    return [...this.#doubted, ...this.#strangers].some(
+    if (this.#doubted.size === 0 && this.#nonMembers.size === 0) return false;
+    return [...this.#doubted, ...this.#nonMembers].some(
       ([id, wasInContact]) => this.#isInContact(id) !== wasInContact,
     );
   }
@@ -98,21 +97,21 @@ export class AddressBook {
   }
 
   /**
-   * The nodes to stay connected to: the members, and those strangers that are in contact. Of the
-   * strangers, only the most recently heard ones are kept.
+   * The nodes to stay connected to: the members, and those non-members that are in contact. Of the
+   * non-members, only the most recently heard ones are kept.
    */
   peers(members: readonly Member[]): Member[] {
     const ids = new Set(members.map((member) => member.id));
     this.#follow(members);
-    const strangers = [...this.#heard.values()].filter((member) => !ids.has(member.id));
-    const dropped = strangers.slice(0, -strangerCountMax);
+    const nonMembers = [...this.#heard.values()].filter((member) => !ids.has(member.id));
+    const dropped = nonMembers.slice(0, -nonMemberCountMax);
     for (const { id } of dropped) {
       this.#heard.delete(id);
       this.#doubted.delete(id);
     }
-    const kept = strangers.slice(-strangerCountMax);
-    this.#strangers = new Map(kept.map(({ id }) => [id, this.#isInContact(id)]));
-    const inContact = kept.filter(({ id }) => this.#strangers.get(id) === true);
+    const kept = nonMembers.slice(-nonMemberCountMax);
+    this.#nonMembers = new Map(kept.map(({ id }) => [id, this.#isInContact(id)]));
+    const inContact = kept.filter(({ id }) => this.#nonMembers.get(id) === true);
     return [...members.map((member) => this.current(member)), ...inContact];
   }
 }

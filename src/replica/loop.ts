@@ -95,7 +95,7 @@ export class ReplicaLoop {
   readonly checkpointer: Checkpointer;
   readonly journal: JournalHold;
   readonly installing: SnapshotInstaller;
-  readonly rewriteRoom: RewriteSpace;
+  readonly rewriteSpace: RewriteSpace;
   readonly keptStates: RetainedStates;
   /** The number of snapshots that this process has installed. */
   snapshotCount = 0;
@@ -170,7 +170,7 @@ export class ReplicaLoop {
       onFailed: this.#onFailed,
     });
     this.slowDisk = new SlowDiskDetector(parts.clock, parts.options.tickMs);
-    this.rewriteRoom = new RewriteSpace({
+    this.rewriteSpace = new RewriteSpace({
       logs: parts.logs,
       segmentBytes: () => this.applier.machine.segmentBytes,
       freeBytes: () => this.diskWatch.freeBytes,
@@ -216,9 +216,9 @@ export class ReplicaLoop {
       onEntry: (entry, applied) => {
         this.#entryApplied(entry, applied);
       },
-      admits: (entry) => this.rewriteRoom.admits(entry),
+      admits: (entry) => this.rewriteSpace.admits(entry),
       onTrimmed: () => {
-        this.rewriteRoom.trimmed(this.applier.machine.appliedIndex);
+        this.rewriteSpace.trimmed(this.applier.machine.appliedIndex);
         this.checkpointer.trimmed();
       },
       onApplied: () => {

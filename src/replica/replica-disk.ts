@@ -118,7 +118,7 @@ export class ReplicaDisk {
     if (!this.isLow && this.#loop.raft.blockingVoters(() => beyondReserve).length > 0) return false;
     const hasSpace = async (): Promise<boolean> =>
       (await disk.freeBytes()) >= rewriteMargin * bytes;
-    if (this.#loop.rewriteRoom.fits(bytes) && (await hasSpace())) return true;
+    if (this.#loop.rewriteSpace.fits(bytes) && (await hasSpace())) return true;
     if (logs.hasTrimmed && !this.#loop.isStopped) await this.#loop.checkpointer.tidy();
     return hasSpace();
   }

@@ -25,7 +25,7 @@ export interface ReplayParts {
   readonly disk: Disk;
   readonly clock: Clock;
   /** Only for a restore, which deletes files as early as it can to stay within this space. */
-  readonly room?: RestoreSpace;
+  readonly space?: RestoreSpace;
   /** True if a restore keeps the files of the segments that the entries evict. */
   readonly isLocal?: boolean | undefined;
   /** True if the data of some segments is missing. Rewriting those segments produces no file. */
@@ -88,7 +88,7 @@ export class Replay {
   }
 
   private constructor(parts: ReplayParts, base: Checkpoint, logs: CommitLogs, failing: Failing) {
-    this.#space = parts.room;
+    this.#space = parts.space;
     this.#isLocal = parts.isLocal === true;
     this.#logs = logs;
     this.#failing = failing;

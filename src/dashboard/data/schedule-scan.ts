@@ -18,16 +18,16 @@ export async function scanSchedules<Log extends { readonly id: number }>(
   before: ScheduleScan = new Map(),
 ): Promise<ScheduleScan> {
   const byId = new Map(logs.map((log) => [log.id, log]));
-  const survey = new Map([...before].filter(([id]) => byId.has(id)));
+  const scan = new Map([...before].filter(([id]) => byId.has(id)));
   const due = [
-    ...logs.filter(({ id }) => !survey.has(id)).slice(0, asked.newMax),
-    ...[...survey.keys()].slice(0, asked.againMax).flatMap((id) => byId.get(id) ?? []),
+    ...logs.filter(({ id }) => !scan.has(id)).slice(0, asked.newMax),
+    ...[...scan.keys()].slice(0, asked.againMax).flatMap((id) => byId.get(id) ?? []),
   ];
   const ask = async (log: Log): Promise<void> => {
     const page = await read(log);
-    survey.delete(log.id);
-    survey.set(log.id, page);
+    scan.delete(log.id);
+    scan.set(log.id, page);
   };
   while (due.length > 0) await Promise.all(due.splice(0, asked.atOnce).map(ask));
-  return survey;
+  return scan;
 }

@@ -42,7 +42,7 @@ const columns: readonly Column<Row>[] = [
   { title: "Actions", kind: "actions", cell: (row) => <Run row={row} /> },
 ];
 
-const load: Load<{ logs: LogDescription[]; survey: ScheduleScan }> = async (round, before) => {
+const load: Load<{ logs: LogDescription[]; scan: ScheduleScan }> = async (round, before) => {
   const logs = await round.list<LogDescription>(["logs"]);
   const read = async ({ name, id }: LogDescription): Promise<SchedulesPage> => {
     const path = pathOf(["logs", name, "schedules"], { logId: id, limit: schedulesPerLogMax });
@@ -51,33 +51,33 @@ const load: Load<{ logs: LogDescription[]; survey: ScheduleScan }> = async (roun
       return { schedules: [], next: null };
     });
   };
-  return { logs, survey: await scanSchedules(logs, read, before?.survey) };
+  return { logs, scan: await scanSchedules(logs, read, before?.scan) };
 };
 
 /** The table of all schedules. */
 export function AllSchedules(): VNode {
   const polled = usePoll("schedules", load, { everyMs: 5000 });
-  const { logs = [], survey } = polled.value ?? {};
+  const { logs = [], scan } = polled.value ?? {};
   const rows = useMemo(
     () =>
-      survey &&
+      scan &&
       logs.flatMap(
-        (owner) => survey.get(owner.id)?.schedules.map((one) => ({ ...one, owner })) ?? [],
+        (owner) => scan.get(owner.id)?.schedules.map((one) => ({ ...one, owner })) ?? [],
       ),
-    [survey],
+    [scan],
   );
   return (
     <>
       <Heading title="Schedules" />
       <LoadStatus of={polled} what="the schedules" />
-      {survey && survey.size < logs.length && (
+      {scan && scan.size < logs.length && (
         <p class="notice plain">
-          <strong>Still looking.</strong> So far, the list covers {count(survey.size)} of{" "}
+          <strong>Still looking.</strong> So far, the list covers {count(scan.size)} of{" "}
           {count(logs.length)} logs.
         </p>
       )}
       {logs
-        .filter(({ id }) => survey?.get(id)?.next != null)
+        .filter(({ id }) => scan?.get(id)?.next != null)
         .map(({ name }) => (
           <p class="notice plain">
             The log <a href={tabOf(name)}>{visible(name)}</a> has more than the{" "}

@@ -36,7 +36,7 @@ interface OffsetScan {
 }
 
 /** @param groupIds Default: all groups. */
-async function survey(
+async function scanOffsets(
   { coordinator, offsets }: GroupsParts,
   call: KafkaCall,
   groupIds?: readonly string[],
@@ -102,7 +102,7 @@ export function listGroups(
       if (!(await waitForLeader(node, call.signal))) return later;
       if (!brokers.isLeader()) return brokers.leader() === undefined ? later : none;
       if (!filterOf(types)(groupType)) return none;
-      const { errorCode, stored } = await survey(parts, call);
+      const { errorCode, stored } = await scanOffsets(parts, call);
       if (errorCode !== codes.none || !coordinator.isOpen) return later;
       const isWanted = filterOf(states);
       const live = coordinator.groups();
@@ -162,7 +162,7 @@ export function describeGroups(parts: GroupsParts): Api {
     request: struct({ groupIds: list(string), hasOperations: since(3, boolean) }),
     response: struct({ throttleTimeMs: fixed(since(1, int32)), groups: list(described) }),
     async handle({ groupIds, hasOperations }, call) {
-      const { errorCode, stored } = await survey(parts, call, groupIds);
+      const { errorCode, stored } = await scanOffsets(parts, call, groupIds);
       const describing = Array.from(new Set(groupIds), async (groupId) => {
         await call.turn(1);
         const has = (right: Right): boolean =>
@@ -216,7 +216,7 @@ export function deleteGroups(parts: GroupsParts): Api {
       groups: list(struct({ groupId: string, errorCode: int16 })),
     }),
     async handle({ groupIds }, call) {
-      const all = await survey(parts, call, groupIds);
+      const all = await scanOffsets(parts, call, groupIds);
       const answers = Array.from(new Set(groupIds), async (groupId) => {
         await call.turn(2);
         if (all.errorCode !== codes.none) return { groupId, errorCode: all.errorCode };

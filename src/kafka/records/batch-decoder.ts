@@ -157,7 +157,7 @@ function convert(source: Source, sink: Sink, times: Times): void {
   // Records get their offsets in the order of the batch.
   source.signed();
   const start = sink.length;
-  sink.room(recordHeaderBytes);
+  sink.reserve(recordHeaderBytes);
   sink.length += recordHeaderBytes;
   let attributes = 0;
   const keyBytes = source.signed();
@@ -198,7 +198,7 @@ function writeTime(sink: Sink, timeMs: number, { fromMs, toMs }: TimeRange): num
       "A record's timestamp must be in milliseconds since 1970.",
     );
   }
-  sink.room(recordTimeBytes);
+  sink.reserve(recordTimeBytes);
   sink.int64At(sink.length, timeMs);
   sink.length += recordTimeBytes;
   return hasTime;
@@ -207,7 +207,7 @@ function writeTime(sink: Sink, timeMs: number, { fromMs, toMs }: TimeRange): num
 /** Moves a key, or a header's name or value. @returns True if it is UTF-8. */
 function moveText(source: Source, sink: Sink, count: number): boolean {
   if (count > textBytesMax) throw malformed(`a key or a header has over ${textBytesMax} bytes`);
-  sink.room(2);
+  sink.reserve(2);
   sink.uint16(count);
   sink.take(source, count);
   const { bytes, at: end } = source;
@@ -222,7 +222,7 @@ function moveHeaders(source: Source, sink: Sink, count: number): number {
   if (count < 0 || count > headerCountMax) {
     throw malformed(`a record may have at most ${headerCountMax} headers`);
   }
-  sink.room(2);
+  sink.reserve(2);
   sink.uint16(count);
   const names = count > 1 ? new Set<string>() : undefined;
   let isMap = true;
@@ -235,7 +235,7 @@ function moveHeaders(source: Source, sink: Sink, count: number): number {
     }
     const valueBytes = source.signed();
     if (valueBytes === -1) {
-      sink.room(2);
+      sink.reserve(2);
       sink.uint16(nullHeaderBytes);
     }
     if (valueBytes === -1 || !moveText(source, sink, valueBytes)) isMap = false;

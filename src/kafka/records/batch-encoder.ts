@@ -60,7 +60,7 @@ export class BatchEncoder {
 
   /** Gets the memory for a batch in one piece, before its parts are added. */
   expect({ records, count }: RecordBatch): void {
-    this.#sink.room(Math.min(batchAt.records + records.length + 4 * count, this.bytesLeft));
+    this.#sink.reserve(Math.min(batchAt.records + records.length + 4 * count, this.bytesLeft));
   }
 
   /** Writes as many records as fit. Don't pass a hole. @returns False if some didn't fit. */
@@ -98,7 +98,7 @@ export class BatchEncoder {
     }
     this.#seal();
     const start = sink.length;
-    sink.room(batchAt.records);
+    sink.reserve(batchAt.records);
     sink.length += batchAt.records;
     const { offset } = batch;
     return { start, offset, firstMs, count: 0, highestMs: firstMs, isAppendTime: true };
@@ -122,7 +122,7 @@ export class BatchEncoder {
     const isOwed = this.count === 0 && this.#limit.takesFirst;
     const recordBytes = fieldSize(bytes);
     if (sink.length + recordBytes > this.#limit.bytesMax && !isOwed) return false;
-    sink.room(recordBytes);
+    sink.reserve(recordBytes);
     sink.signed(bytes);
     sink.byte(0);
     sink.signed(laterMs);

@@ -105,7 +105,7 @@ export function signedBytes(value: number): number {
   return count;
 }
 
-/** A buffer that grows. Call `room` before the methods that write numbers. */
+/** A buffer that grows. Call `reserve` before the methods that write numbers. */
 export class Sink {
   bytes: Buffer;
   view: DataView;
@@ -124,7 +124,7 @@ export class Sink {
   }
 
   /** Makes room for more bytes. @throws KafkaError `messageTooLarge` at the limit. */
-  room(count: number): void {
+  reserve(count: number): void {
     if (this.length + count > this.bytes.length) this.#grow(this.length + count);
   }
 
@@ -175,7 +175,7 @@ export class Sink {
   /** Moves the next bytes of a source here. */
   take(source: Source, count: number): void {
     const from = source.skip(count);
-    this.room(count);
+    this.reserve(count);
     const { view, length: to } = this;
     this.length = to + count;
     if (count >= nativeBytesMin) {
@@ -197,7 +197,7 @@ export class Sink {
   /** Writes bytes again that start `distance` bytes back. They may overlap their own copy. */
   repeat(distance: number, count: number): void {
     if (distance < 1 || distance > this.length) throw malformed("a match starts before the data");
-    this.room(count);
+    this.reserve(count);
     const { bytes, view } = this;
     const end = this.length + count;
     let at = this.length;

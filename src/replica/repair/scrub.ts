@@ -135,8 +135,8 @@ export class Scrub {
       signal,
       onFailure: ({ message }) => logger.warn({ error: message }, "scrub-failed"),
     });
-    const pace = { intervalMs: restMs, startsAtOnce: true, isPunctual: () => true };
-    void task.periodic(pace, async () => this.#pass());
+    const schedule = { intervalMs: restMs, startsAtOnce: true, isPunctual: () => true };
+    void task.periodic(schedule, async () => this.#pass());
   }
 
   /** @throws The first error of a segment, but only after all other segments were read. */

@@ -206,8 +206,8 @@ export class SegmentRepair {
     let rebuilt: Rebuilt | undefined;
     await this.#parts.logs.at(ref.log).replaceSegment(ref, async (draft, stopped) => {
       const signal = AbortSignal.any([stopped, this.#parts.signal]);
-      const pace = async (bytes: number): Promise<void> => this.#rateLimit.spend(bytes, signal);
-      rebuilt = await rebuildSegment({ ref, draft, copies, pace, signal });
+      const throttle = async (bytes: number): Promise<void> => this.#rateLimit.spend(bytes, signal);
+      rebuilt = await rebuildSegment({ ref, draft, copies, throttle, signal });
       return rebuilt.index;
     });
     return Object.fromEntries(rebuilt?.bytesOf ?? []);
@@ -228,9 +228,9 @@ export class SegmentRepair {
       const lagging = new Set<string>();
       const others = this.#copiesOf(ref, members, true).map((copy) => notingLag(copy, lagging));
       const copies = [this.#ownCopy(ref), ...others];
-      const pace = async (bytes: number): Promise<void> => this.#rateLimit.spend(bytes, signal);
+      const throttle = async (bytes: number): Promise<void> => this.#rateLimit.spend(bytes, signal);
       try {
-        rebuilt = await rebuildSegment({ ref, draft, copies, pace, signal });
+        rebuilt = await rebuildSegment({ ref, draft, copies, throttle, signal });
       } catch (cause) {
         if (!(cause instanceof DamageError) || lagging.size === 0) throw cause;
         throw new Error(`the records haven't reached ${[...lagging].join(", ")} yet`, { cause });

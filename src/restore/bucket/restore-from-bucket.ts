@@ -85,8 +85,8 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
   );
   const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
   const copies = { hasBegun: false };
-  const write = async (room: RestoreSpace) => {
-    const source = { ...parts, calls, clusterId, catalog, room };
+  const write = async (space: RestoreSpace) => {
+    const source = { ...parts, calls, clusterId, catalog, space };
     const logs = await restoreLogs(source, usable).catch(async (error: unknown) => {
       const mayBeDeleted = error instanceof UnreachableTime || error instanceof DamageError;
       if (mayBeDeleted) await checkStillThere(calls, clusterId, usable[0]);

@@ -35,7 +35,7 @@ import { downloadSegment, isStored, ownersOf } from "./segment-objects.js";
 interface Source extends JournalSource {
   readonly disk: Disk;
   readonly clock: Clock;
-  readonly room: RestoreSpace;
+  readonly space: RestoreSpace;
   readonly isLocal?: boolean | undefined;
 }
 
@@ -130,7 +130,7 @@ async function mayHelp(
 }
 
 async function fromBase(source: Source, base: Base): Promise<Attempt> {
-  const { disk, clusterId, room } = source;
+  const { disk, clusterId, space } = source;
   for (const directory of [logDirectory(0), namedDirectory]) await disk.removeTree(directory);
   const { checkpoint: saved, lost } = await writeBase(source, base);
   const replay = await Replay.open({ ...source, lacksSegments: lost.length > 0 }, saved);
@@ -141,7 +141,7 @@ async function fromBase(source: Source, base: Base): Promise<Attempt> {
   const past = { ...historyPrefixOf(state), index };
   if (lost.length === 0 && source.isLocal !== true) return { ...replayed, past, lost };
   const refs = keptOf(source, state);
-  room.check(bytesIn(refs));
+  space.check(bytesIn(refs));
   const onProgress = (bytes: number, all: number): void =>
     source.onProgress?.("downloads", bytes, all);
   const owners = ownersOf(clusterId, state);
@@ -167,7 +167,7 @@ async function writeBase(
   const { backup, checkpoint } = await openBase(calls, base);
   const local = allSegments(checkpoint).filter(isLocal);
   const all = bytesIn(local);
-  source.room.check(all);
+  source.space.check(all);
   const owners = ownersOf(source.clusterId, checkpoint);
   const downloads = prefetch(local.filter(isStored), async (ref) => ({
     ref,

@@ -27,7 +27,7 @@ export interface DeletionParts extends BucketScanParts {
   /** When this node started, by its monotonic clock. */
   readonly startedMs: number;
   /** Called with the result of each scan, before anything is deleted. */
-  readonly onSurvey: (found: BucketScan) => Promise<void>;
+  readonly onScan: (found: BucketScan) => Promise<void>;
 }
 
 /** Retired objects are deleted in batches, up to this many times per `retiredMs`. */
@@ -69,7 +69,7 @@ export class Deletion {
     const reachable = this.#reachableIndex(new Set(due));
     const found = await scanBucket(this.#parts);
     this.#listedBases = found.baseIndexes;
-    await this.#parts.onSurvey(found);
+    await this.#parts.onScan(found);
     await this.#noteNeighbors();
     try {
       this.#left = found.foreign.length > 0 ? "all" : await this.#delete(found, due, reachable);
@@ -106,7 +106,7 @@ export class Deletion {
 
   /** Expires the bases that are too old. The next sweep deletes their objects. */
   async expire({ trustsClock }: { readonly trustsClock: boolean }): Promise<void> {
-    const { replica, notes, limits, onSurvey } = this.#parts;
+    const { replica, notes, limits, onScan } = this.#parts;
     const { bases, journal } = stateOf(this.#parts);
     const keepMs = keepMsOf(this.#parts);
     const oldest = oldestNeeded({ limits, keepMs, trustsClock }, bases, replica.nowMs());
@@ -122,7 +122,7 @@ export class Deletion {
     };
     if (!canExpire()) return;
     // Expiry can't be undone, so scan for lost objects first.
-    if (isAlone || this.#backsUpEvicted()) await onSurvey(await scanBucket(this.#parts));
+    if (isAlone || this.#backsUpEvicted()) await onScan(await scanBucket(this.#parts));
     if (!canExpire()) return;
     this.#isSweepDue = true;
     if (isEnding) await this.#parts.journal.end();

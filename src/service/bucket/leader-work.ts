@@ -117,12 +117,12 @@ export class BucketLeaderWork {
     this.#repair = new ObjectRepair({ ...parts, offloading });
     this.#readBack = new ReadBack({ ...parts, healing: this.#repair });
     this.#foreignObjects = new ForeignObjects(parts);
-    const onSurvey = async (found: BucketScan): Promise<void> => {
+    const onScan = async (found: BucketScan): Promise<void> => {
       await this.#foreignObjects.note(found);
-      await this.#repair.afterSurvey(found);
-      await this.#readBack.afterSurvey(found);
+      await this.#repair.afterScan(found);
+      await this.#readBack.afterScan(found);
     };
-    this.#deletion = new Deletion({ ...parts, journal, offloading, onSurvey });
+    this.#deletion = new Deletion({ ...parts, journal, offloading, onScan });
     this.#inheritedObjects = new InheritedObjects(parts);
     this.#retention = new BackupRetention(parts);
     this.#hadBaseMs = parts.clock.now();

@@ -54,7 +54,7 @@ export class ObjectRepair {
     return segmentNaming(this.#parts.replica.logs, name);
   }
 
-  async afterSurvey({ plan, missingRetired }: BucketScan): Promise<void> {
+  async afterScan({ plan, missingRetired }: BucketScan): Promise<void> {
     const { notes, logger } = this.#parts;
     for (const { missing } of plan.brokenBases) await this.judge(missing, "damaged");
     const hole = plan.holes.at(-1);

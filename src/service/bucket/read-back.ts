@@ -53,7 +53,7 @@ export class ReadBack {
   }
 
   /** Starts a read-back after this scan, if one is due. */
-  async afterSurvey({ beganMs, index }: BucketScan): Promise<void> {
+  async afterScan({ beganMs, index }: BucketScan): Promise<void> {
     const { notes, limits } = this.#parts;
     const { reading, read } = notes.now;
     const { bases, sources } = stateOf(this.#parts);

@@ -2,7 +2,7 @@
  * Runs a leader's background work for each log when it is due, for only a few logs at once. Without
  * work, there is no timer.
  *
- * Invariant: a log's chore never runs twice at once. If it's asked for meanwhile, it runs again.
+ * Invariant: a log's task never runs twice at once. If it's asked for meanwhile, it runs again.
  * Asserted in `#wait`.
  */
 import { assert } from "../../common/assert.js";
@@ -87,7 +87,7 @@ export class LogScheduler {
     logTask.timer?.cancel();
     if (signal.aborted) return;
     logTask.timer = clock.setTimer(Math.max(0, Math.ceil(logTask.dueMs - clock.now())), () => {
-      assert(!logTask.isActive, "a chore never runs twice at once");
+      assert(!logTask.isActive, "a task never runs twice at once");
       [logTask.isActive, logTask.waitsSinceMs] = [true, clock.now()];
       void this.#runWithPermit(log, logTask);
     });

@@ -35,7 +35,7 @@ export class PriorityScanner {
     const { endOffset } = replica.logs.boundsOf(queue.log);
     const count = endOffset + queue.jobs.floor + queue.jobs.closedCount;
     if (count <= this.#scannedAt + limits.aheadMax * shares.look) return;
-    this.#tasks.start("survey", async () => {
+    this.#tasks.start("priority-scan", async () => {
       await this.#scan(endOffset);
       await this.#store();
       this.#scannedAt = count;

@@ -12,7 +12,7 @@ const pauseMs = 1000;
 export type TaskName =
   | "parked"
   | "stragglers"
-  | "survey"
+  | "priority-scan"
   | "newest"
   | "starts"
   | "notes"

@@ -582,14 +582,14 @@ export class CommitLogs {
    * Checks what has been written of a log's newest segment, without waking the log. Damage goes to
    * the listener.
    *
-   * @throws DiskError; what `pace` throws.
+   * @throws DiskError; what `throttle` throws.
    */
-  async checkNewest(log: number, pace: (bytes: number) => Promise<void>): Promise<void> {
+  async checkNewest(log: number, throttle: (bytes: number) => Promise<void>): Promise<void> {
     const ref = this.stateOf(log).segments.at(-1);
     if (ref === undefined) return;
     const writtenBytes = this.#ifAwake(log)?.activeSegment()?.writtenBytes ?? ref.bytes;
     try {
-      await checkFrames(this.#ports.disk, ref, { writtenBytes, pace });
+      await checkFrames(this.#ports.disk, ref, { writtenBytes, throttle });
     } catch (error) {
       if (!(error instanceof DamageError)) throw error;
       // The segment may have been trimmed or rewritten in the meantime, or its log deleted.

@@ -47,7 +47,7 @@ export interface FramesCheck {
   readonly writtenBytes: number;
   readonly pieceBytes?: number | undefined;
   /** Awaited after each frame, to limit the rate. */
-  readonly pace?: (bytes: number) => Promise<void>;
+  readonly throttle?: (bytes: number) => Promise<void>;
 }
 
 /**
@@ -59,7 +59,7 @@ export interface FramesCheck {
 export async function checkFrames(
   disk: Disk,
   ref: SegmentRef,
-  { writtenBytes, pace, pieceBytes }: FramesCheck,
+  { writtenBytes, throttle, pieceBytes }: FramesCheck,
 ): Promise<SparseIndex> {
   const index = new SparseIndex(pieceBytes);
   if (writtenBytes === 0) return index;
@@ -73,7 +73,7 @@ export async function checkFrames(
       }
       expected += header.count;
       checksum = index.addValid(header, bytes);
-      if (pace !== undefined) await pace(bytes.length);
+      if (throttle !== undefined) await throttle(bytes.length);
     }
   } finally {
     await segment.close();

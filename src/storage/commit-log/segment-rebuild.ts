@@ -67,7 +67,7 @@ export interface RebuildParts {
   /** The copies in order of preference. Each frame is taken from the first that has it intact. */
   readonly copies: readonly SegmentCopy[];
   /** Throttles the rebuild. It's called with the number of bytes written, and is awaited. */
-  readonly pace: (bytes: number) => Promise<void>;
+  readonly throttle: (bytes: number) => Promise<void>;
   readonly signal: AbortSignal;
 }
 
@@ -97,7 +97,7 @@ interface FoundFrame {
  * @throws DamageError if no copy has a valid frame for some offset; SegmentDiffersError; DiskError.
  */
 export async function rebuildSegment(parts: RebuildParts): Promise<Rebuilt> {
-  const { ref, draft, pace, signal } = parts;
+  const { ref, draft, throttle, signal } = parts;
   const windows = parts.copies.map((copy) => new Window(copy, ref));
   const index = new SparseIndex();
   const bytesOf = new Map<string, number>();
@@ -108,7 +108,7 @@ export async function rebuildSegment(parts: RebuildParts): Promise<Rebuilt> {
     signal.throwIfAborted();
     if (pendingBytes === 0) return;
     await writeAll(draft, position - pendingBytes, Buffer.concat(pending, pendingBytes));
-    await pace(pendingBytes);
+    await throttle(pendingBytes);
     pending = [];
     pendingBytes = 0;
   };

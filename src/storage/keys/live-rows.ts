@@ -53,7 +53,7 @@ export async function holesIn(
   log: IndexedLog,
   evictedKeys: EvictedKeys,
   run: Covered,
-  pace: (work: number) => Promise<void>,
+  throttle: (work: number) => Promise<void>,
 ): Promise<Holes> {
   const lists: number[][] = [];
   let [generation, count] = [Math.max(run.generation, log.generation), 0];
@@ -66,14 +66,14 @@ export async function holesIn(
     const to = Math.min(ref.endOffset, run.to);
     let offset = Math.max(ref.baseOffset, run.from);
     for await (const keys of evictedKeys.keysFrom(offset)) {
-      await pace(1 + (keys.rows.length + keys.holes.length) / 32);
+      await throttle(1 + (keys.rows.length + keys.holes.length) / 32);
       for (const bound of keys.holes) bounds.push(Math.min(to, bound));
       offset = keys.to;
       if (offset >= to) break;
     }
     while ((offset = Math.max(offset, log.startOffset)) < Math.min(to, log.endOffset)) {
       const batches = await evictedKeys.read(offset, readBytes);
-      await pace(1 + batches.length / 32);
+      await throttle(1 + batches.length / 32);
       for (const batch of batches) {
         offset = Math.min(to, batch.offset + batch.count);
         if (isHole(batch) && batch.offset < to) bounds.push(batch.offset, offset);

@@ -66,9 +66,9 @@ async function withNode<T>(directory: string, work: (httpAddr: string) => Promis
 
 test("a dry run says how far each log reaches, even one that no checkpoint has", async () => {
   const { text } = await run("recover", "--data-dir", dataDir, "--dry-run", "--json");
-  const [survey] = JSON.parse(text).directories;
-  expect(survey).toMatchObject({ startOffset: 0, endOffset: 7, endOffsetMax: 10 });
-  expect(survey.logs).toEqual([
+  const [directory] = JSON.parse(text).directories;
+  expect(directory).toMatchObject({ startOffset: 0, endOffset: 7, endOffsetMax: 10 });
+  expect(directory.logs).toEqual([
     { name: "orders", id: 1, startOffset: 0, endOffset: 3, endOffsetMax: 5 },
     { name: "invoices", id: 2, startOffset: 0, endOffset: 1, endOffsetMax: 3 },
     { name: "trimmed", id: 4, startOffset: 2, endOffset: 3, endOffsetMax: 3 },

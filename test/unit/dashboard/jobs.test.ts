@@ -111,7 +111,7 @@ test("a copy keeps a job's options but not its delay, and is exact or refused", 
   for (const change of unfit) expect(copyOf({ ...job, ...change })).toBeUndefined();
 });
 
-test("the survey of schedules reaches every log in bounded rounds, and takes turns", async () => {
+test("the scan of schedules reaches every log in bounded rounds, and takes turns", async () => {
   const logs = Array.from({ length: 600 }, (_, id) => ({ id }));
   const asked: number[] = [];
   const read = async ({ id }: { id: number }) => {

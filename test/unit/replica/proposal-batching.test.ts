@@ -16,13 +16,13 @@ function leader(activeShare: number, hasBacklog: boolean) {
     activeMs: (): number => activeShare * clock.now(),
   });
   const world = { clock, hasBacklog, ran: "" };
-  const pace = new ProposalBatcher(clock, () => world.hasBacklog);
+  const batcher = new ProposalBatcher(clock, () => world.hasBacklog);
   for (const ms of [0, 0, 100]) {
     clock.advance(ms);
-    pace.add(() => undefined);
+    batcher.add(() => undefined);
   }
-  for (const name of "ab") pace.add(() => (world.ran += name));
-  return Object.assign(world, { pace });
+  for (const name of "ab") batcher.add(() => (world.ran += name));
+  return Object.assign(world, { batcher });
 }
 
 test.each([
@@ -36,8 +36,8 @@ test.each([
 test("later writes don't prolong the wait for an entry that takes long", () => {
   const world = leader(1, true);
   world.clock.advance(11);
-  world.pace.add(() => (world.ran += "c"));
-  world.pace.follow();
+  world.batcher.add(() => (world.ran += "c"));
+  world.batcher.follow();
   expect(world.ran).toBe("");
   world.clock.advance(1);
   expect(world.ran).toBe("abc");
@@ -46,7 +46,7 @@ test("later writes don't prolong the wait for an entry that takes long", () => {
 test("the wait ends with the backlog, and leaves no timer", () => {
   const world = leader(1, true);
   world.hasBacklog = false;
-  world.pace.follow();
+  world.batcher.follow();
   expect([world.ran, world.clock.pendingCount]).toEqual(["ab", 0]);
 });
 

@@ -335,11 +335,13 @@ describe("recovery", () => {
     const held = { identity: await readIdentity(disk) };
     const inspection = { held, faults: [{ file: "raft/1.raft" }] } as never;
     const found = await nodeReportOf("d", { disk, clock: manualClock() }, inspection);
-    const survey = present(found, "it has an identity");
+    const nodeReport = present(found, "it has an identity");
     const { endOffset, keptDirectory } = await recovered(disk, { acceptsDamage: true });
-    expect([1, 2]).toContain(values.length - endOffset - (survey.stranded?.records[0] ?? 0));
-    expect(droppedLines(survey).join()).toMatch(/can still be read.*default: up to \d+ records/);
-    expect(verdictLines(compare([survey])).join()).not.toContain("keeps all its records");
+    expect([1, 2]).toContain(values.length - endOffset - (nodeReport.stranded?.records[0] ?? 0));
+    expect(droppedLines(nodeReport).join()).toMatch(
+      /can still be read.*default: up to \d+ records/,
+    );
+    expect(verdictLines(compare([nodeReport])).join()).not.toContain("keeps all its records");
     expect(await disk.list(`${keptDirectory}/raft`)).not.toEqual([]);
   });
 
@@ -407,7 +409,7 @@ describe("an entry that can't be applied", () => {
     return failures[0]?.message;
   }
 
-  async function surveyed(disk: SimulatedDisk, beforeEntry?: number) {
+  async function reported(disk: SimulatedDisk, beforeEntry?: number) {
     const checkpoint = await new SimulatedCheckpoints(disk).load();
     const held = { identity: await readIdentity(disk), checkpoint, raft: undefined };
     return nodeReportOf(
@@ -428,8 +430,8 @@ describe("an entry that can't be applied", () => {
     const named = `Entry ${index} of kind ${kind} can't be applied`;
     expect(await failureOn(first)).toMatch(new RegExp(`^${named}.*damage.md`));
     const disk = first.fork("kill");
-    expect(await surveyed(disk)).toMatchObject({ badEntry: { index, kind } });
-    expect(await surveyed(disk, index)).toMatchObject({
+    expect(await reported(disk)).toMatchObject({ badEntry: { index, kind } });
+    expect(await reported(disk, index)).toMatchObject({
       badEntry: undefined,
       endOffsetMax: values.length,
       dropped: { kinds: { [kind]: 1, records: 2 }, records: { 0: 2 }, erasureCount: 1 },
@@ -448,10 +450,10 @@ describe("an entry that can't be applied", () => {
     await expect(replay.finish()).rejects.toThrow("Entry 1 of kind logs");
   });
 
-  test("doesn't hide the trims before it from a survey", async () => {
+  test("doesn't hide the trims before it from a node report", async () => {
     const disk = await survivor();
     const index = await plant(disk, [trimTo(20), badFrame()]);
-    expect(await surveyed(disk, index + 1)).toMatchObject({ startOffset: 20, endOffset: 20 });
+    expect(await reported(disk, index + 1)).toMatchObject({ startOffset: 20, endOffset: 20 });
   });
 
   test("is dropped with its files kept, even after a crash at any disk call", async () => {
@@ -507,9 +509,14 @@ describe("an entry that can't be applied", () => {
   });
 });
 
-describe("a survey", () => {
+describe("a node report", () => {
   const member = (id: string) => ({ id, name: id, rpcAddr: "", httpAddr: "" });
-  const survey = (nodeId: string, lastTerm: number, lastIndex: number, voters = 3): NodeReport => ({
+  const nodeReport = (
+    nodeId: string,
+    lastTerm: number,
+    lastIndex: number,
+    voters = 3,
+  ): NodeReport => ({
     directory: `/${nodeId}`,
     nodeId,
     name: nodeId,
@@ -528,12 +535,16 @@ describe("a survey", () => {
   });
 
   test("orders survivors as Raft does: by the last term, then by the length of the log", () => {
-    const { best, order } = compare([survey("a", 2, 90), survey("b", 3, 4), survey("c", 3, 5)]);
+    const { best, order } = compare([
+      nodeReport("a", 2, 90),
+      nodeReport("b", 3, 4),
+      nodeReport("c", 3, 5),
+    ]);
     expect(best?.nodeId).toBe("c");
     expect(order.map(({ nodeId }) => nodeId)).toEqual(["c", "b", "a"]);
-    expect(isFurther(survey("b", 3, 4), survey("a", 2, 90))).toBe(true);
-    expect(isFurther(survey("b", 3, 4), survey("c", 3, 4))).toBe(false);
-    expect(isFurther(survey("a", 2, 90), survey("b", 3, 4))).toBe(false);
+    expect(isFurther(nodeReport("b", 3, 4), nodeReport("a", 2, 90))).toBe(true);
+    expect(isFurther(nodeReport("b", 3, 4), nodeReport("c", 3, 4))).toBe(false);
+    expect(isFurther(nodeReport("a", 2, 90), nodeReport("b", 3, 4))).toBe(false);
   });
 
   test("warns of an outvoted member, and prefers another with the same Raft log", async () => {
@@ -556,9 +567,9 @@ describe("a survey", () => {
 
   test("prefers an undamaged directory among those with the same Raft log", () => {
     const damage = [{ file: "logs/0000000001/0.log", position: 0, what: "the file is missing" }];
-    const damaged = { ...survey("a", 3, 5), commitIndex: 5, damage };
-    expect(compare([damaged, survey("b", 3, 5)]).best?.nodeId).toBe("b");
-    expect(compare([damaged, survey("b", 3, 4)]).best?.nodeId).toBe("a");
+    const damaged = { ...nodeReport("a", 3, 5), commitIndex: 5, damage };
+    expect(compare([damaged, nodeReport("b", 3, 5)]).best?.nodeId).toBe("b");
+    expect(compare([damaged, nodeReport("b", 3, 4)]).best?.nodeId).toBe("a");
   });
 
   test.each([
@@ -573,7 +584,7 @@ describe("a survey", () => {
   ])(
     "says whether %j of %i voters have every acknowledged record: %s",
     (ids, voters, isComplete) => {
-      const all = ids.map((id) => survey(id, 1, 1, voters));
+      const all = ids.map((id) => nodeReport(id, 1, 1, voters));
       const comparison = compare(all);
       expect(comparison.isComplete).toBe(isComplete);
       expect(comparison.missing).toHaveLength(voters - ids.length);
@@ -585,9 +596,9 @@ describe("a survey", () => {
   );
 
   test("is read from a report, and other text is refused", () => {
-    const report = JSON.stringify({ directories: [survey("a", 1, 1)] });
-    expect(parseNodeReports(report)).toEqual([survey("a", 1, 1)]);
-    const badLogs = JSON.stringify({ directories: [{ ...survey("a", 1, 1), logs: [null] }] });
+    const report = JSON.stringify({ directories: [nodeReport("a", 1, 1)] });
+    expect(parseNodeReports(report)).toEqual([nodeReport("a", 1, 1)]);
+    const badLogs = JSON.stringify({ directories: [{ ...nodeReport("a", 1, 1), logs: [null] }] });
     for (const text of ["", "{}", "[]", '{"directories":[{}]}', '{"directories":1}', badLogs]) {
       expect(parseNodeReports(text)).toBeUndefined();
     }

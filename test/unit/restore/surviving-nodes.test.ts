@@ -48,7 +48,7 @@ const checkpoint: Checkpoint = {
   endOffset: 7,
 };
 
-test("a survey counts everything after the checkpoint, in entries and in records", async () => {
+test("a node report counts everything after the checkpoint, in entries and in records", async () => {
   const disk = quickDisk();
   const { log } = await openLog(disk, { fileBytes: 8192 });
   // The log has several files, and begins with an entry that the checkpoint covers.
@@ -63,12 +63,12 @@ test("a survey counts everything after the checkpoint, in entries and in records
   await log.close();
   const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
   expect(held.raft.files.length).toBeGreaterThan(1);
-  const survey = await nodeReportOf(
+  const report = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },
   );
-  expect(survey).toEqual({
+  expect(report).toEqual({
     directory: "/a",
     nodeId: "a",
     clusterId: "c",
@@ -87,7 +87,7 @@ test("a survey counts everything after the checkpoint, in entries and in records
   });
 });
 
-test("a survey relies on the checkpoint if a snapshot has replaced the log, or there is no log", async () => {
+test("a node report relies on the checkpoint if a snapshot has replaced the log, or there is no log", async () => {
   const disk = quickDisk();
   const { log } = await openLog(disk);
   await append(log, { hardState: { term: 1, vote: "" }, frames: [records(1, 1, 50)] });
@@ -95,16 +95,16 @@ test("a survey relies on the checkpoint if a snapshot has replaced the log, or t
   const whole = { commitIndex: 2, lastIndex: 2, lastTerm: 1, endOffsetMax: 7, term: 1, ...older };
   for (const raft of [await findRaftLog(disk, "raft"), undefined]) {
     const held = { identity, checkpoint, raft };
-    const survey = await nodeReportOf(
+    const report = await nodeReportOf(
       "/a",
       { disk, clock: manualClock() },
       { held, faults: [], lines: [] },
     );
-    expect(survey).toMatchObject({ ...whole, role: "voter", damage: [] });
+    expect(report).toMatchObject({ ...whole, role: "voter", damage: [] });
   }
 });
 
-test("a survey reports missing entries between the checkpoint and the log only once", async () => {
+test("a node report reports missing entries between the checkpoint and the log only once", async () => {
   const disk = quickDisk();
   const { log } = await openLog(disk);
   await append(log, { hardState: { term: 1, vote: "" }, frames: [records(5, 1, 50)] });
@@ -125,7 +125,7 @@ test("a survey reports missing entries between the checkpoint and the log only o
   expect(again?.damage).toEqual(first?.damage);
 });
 
-test("a survey counts the partitions that a topic has gained", async () => {
+test("a node report counts the partitions that a topic has gained", async () => {
   const disk = quickDisk();
   const { log } = await openLog(disk);
   const paid = { log: 3, records: encodeRecords([{ value: Buffer.from("x") }]), count: 1 };
@@ -139,15 +139,15 @@ test("a survey counts the partitions that a topic has gained", async () => {
   await append(log, { hardState: { term: 1, vote: "" }, frames });
   await log.close();
   const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
-  const survey = await nodeReportOf(
+  const report = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },
   );
-  expect(survey?.logs).toMatchObject([{ id: 1 }, { id: 2 }, { name: "payments", endOffsetMax: 1 }]);
+  expect(report?.logs).toMatchObject([{ id: 1 }, { id: 2 }, { name: "payments", endOffsetMax: 1 }]);
 });
 
-test("a survey counts the entries before the damage in a Raft log", async () => {
+test("a node report counts the entries before the damage in a Raft log", async () => {
   const disk = quickDisk();
   const { log } = await openLog(disk, { fileBytes: 8192 });
   const frames = Array.from({ length: 6 }, (_, nth) => records(3 + nth, 1, 300));
@@ -156,13 +156,13 @@ test("a survey counts the entries before the damage in a Raft log", async () => 
   const { files } = await findRaftLog(disk, "raft");
   await writeAll(await disk.open(files.at(-1)?.path ?? ""), 0, Buffer.alloc(64, 0xaa));
   const held = { identity, checkpoint, raft: undefined };
-  const survey = await nodeReportOf(
+  const report = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },
   );
   const { lastIndex = 0 } = files.at(-2) ?? {};
-  expect(survey).toMatchObject({ lastIndex, endOffsetMax: 7 + (lastIndex - 2) * 300 });
+  expect(report).toMatchObject({ lastIndex, endOffsetMax: 7 + (lastIndex - 2) * 300 });
 });
 
 test.each([true, false])("the verdict names the bucket if it has a backup: %s", async (isKept) => {
@@ -172,11 +172,11 @@ test.each([true, false])("the verdict names the bucket if it has a backup: %s", 
   const bucket = { address: "s3://name", bases: [], cleanIndex: 0, ...journal };
   const raft = await findRaftLog(disk, "raft");
   const held = { identity, checkpoint: { ...checkpoint, bucket }, raft };
-  const survey = await nodeReportOf(
+  const report = await nodeReportOf(
     "/a",
     { disk, clock: manualClock() },
     { held, faults: [], lines: [] },
   );
-  const text = verdictLines(compare(survey ? [survey] : [])).join();
+  const text = verdictLines(compare(report ? [report] : [])).join();
   expect(text.includes("bucket check s3://name --cluster c")).toBe(isKept);
 });

@@ -10,7 +10,7 @@ import { manualClock } from "../storage/simulated.js";
 
 const { signal } = new AbortController();
 
-test("a survey waits for checksums that take a minute, instead of asking for new ones", async () => {
+test("a consistency check waits for checksums that take a minute, instead of asking for new ones", async () => {
   const clock = manualClock();
   // An entry is applied every second, so each index is also a time.
   const lastIndex = (): number => clock.now() / 1000;

@@ -24,7 +24,7 @@ export function* unsnappy(source: Source, sink: Sink): Steps<void> {
 
 function* readBlock(block: Source, sink: Sink): Steps<void> {
   const size = block.unsigned();
-  sink.room(size);
+  sink.reserve(size);
   const end = sink.length + size;
   do {
     yield decodeWork(end - sink.length);

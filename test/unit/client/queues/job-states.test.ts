@@ -141,11 +141,11 @@ test("limits hold across workers, and only the newest job of a key runs", async 
 
 test("a worker takes no jobs ahead while the queue has limits", () => {
   const wanted = [true, undefined].map((isLimited) => {
-    const pace = new Prefetch();
-    pace.answered({ isLimited });
-    pace.started({ count: 10, overrun: 0 });
-    pace.ran({ attempt: 1 }, 0);
-    return pace.wanted(1);
+    const prefetch = new Prefetch();
+    prefetch.answered({ isLimited });
+    prefetch.started({ count: 10, overrun: 0 });
+    prefetch.ran({ attempt: 1 }, 0);
+    return prefetch.wanted(1);
   });
   expect(wanted).toEqual([1, 3]);
 });

@@ -30,9 +30,9 @@ test.each([
 });
 
 test("a run of quick jobs keeps no slots, until a job is slow", () => {
-  const pace = new Prefetch();
-  const kept = Array.from({ length: 20 }, () => pace.ran({ attempt: 1 }, 0, true));
-  expect([kept.indexOf(false), pace.ran({ attempt: 1 }, 6, true)]).toEqual([19, true]);
+  const prefetch = new Prefetch();
+  const kept = Array.from({ length: 20 }, () => prefetch.ran({ attempt: 1 }, 0, true));
+  expect([kept.indexOf(false), prefetch.ran({ attempt: 1 }, 6, true)]).toEqual([19, true]);
 });
 
 test("an idle worker that loses slots doesn't use up the queue's starts", async () => {

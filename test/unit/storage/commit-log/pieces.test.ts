@@ -138,7 +138,7 @@ test("a damaged segment gets its table only from its repair", async () => {
   const parts = {
     ref,
     copies: [{ name: "peer", readBytes: 4096, read }],
-    pace: async () => undefined,
+    throttle: async () => undefined,
   };
   await node.logs
     .at(1)

@@ -78,7 +78,7 @@ async function rebuilt(
 ): Promise<{ readonly bytes: Buffer | undefined; readonly result: Rebuilt }> {
   const disk = quickDisk();
   const draft = await disk.create("draft");
-  const result = await rebuildSegment({ ref, draft, copies, pace: atOnce, signal: never });
+  const result = await rebuildSegment({ ref, draft, copies, throttle: atOnce, signal: never });
   return { bytes: disk.snapshotBytes("draft"), result };
 }
 
@@ -196,11 +196,17 @@ describe("rebuilding a large segment", () => {
     const disk = quickDisk();
     const draft = await disk.create("draft");
     const paced: number[] = [];
-    const pace = async (bytes: number): Promise<void> => {
+    const throttle = async (bytes: number): Promise<void> => {
       paced.push(bytes / frameBytes);
     };
     const copies = [copyOf("own", flipped(whole, 5 * frameBytes + 100)), copyOf("peer", whole)];
-    const { index, bytesOf } = await rebuildSegment({ ref, draft, copies, pace, signal: never });
+    const { index, bytesOf } = await rebuildSegment({
+      ref,
+      draft,
+      copies,
+      throttle,
+      signal: never,
+    });
     expect(disk.snapshotBytes("draft")?.equals(whole)).toBe(true);
     expect(paced).toEqual([4, 4, 2]);
     expect(Object.fromEntries(bytesOf)).toEqual({ own: 9 * frameBytes, peer: frameBytes });
@@ -211,9 +217,9 @@ describe("rebuilding a large segment", () => {
     const disk = quickDisk();
     const draft = await disk.create("draft");
     const stop = new AbortController();
-    const pace = async (): Promise<void> => stop.abort(new Error("stopped"));
+    const throttle = async (): Promise<void> => stop.abort(new Error("stopped"));
     const copies = [copyOf("own", whole)];
-    const rebuilding = rebuildSegment({ ref, draft, copies, pace, signal: stop.signal });
+    const rebuilding = rebuildSegment({ ref, draft, copies, throttle, signal: stop.signal });
     await expect(rebuilding).rejects.toThrow("stopped");
     expect(disk.snapshotBytes("draft")?.length).toBe(4 * frameBytes);
   });
@@ -243,7 +249,7 @@ describe("rebuilding a large segment", () => {
 function writerOf(ref: SegmentRef, whole: Buffer): SegmentWriter {
   return async (draft, signal) => {
     const copies = [copyOf("peer", whole)];
-    return (await rebuildSegment({ ref, draft, copies, pace: atOnce, signal })).index;
+    return (await rebuildSegment({ ref, draft, copies, throttle: atOnce, signal })).index;
   };
 }
 

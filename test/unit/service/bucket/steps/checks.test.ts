@@ -113,7 +113,7 @@ test.each<[string, string, Given, BucketNotes]>([
   });
   parts.journal.index = 80;
   store.lose(`c/${object}`);
-  await healing.afterSurvey(await scanBucket(parts));
+  await healing.afterScan(await scanBucket(parts));
   expect(found()).toEqual({ missing: [], ...noted });
 });
 
@@ -126,7 +126,7 @@ test("an object that was put back or has left its log no longer counts as lost",
   });
   expect(healing.lost).toEqual(damaged.slice(1));
   store.flip(`c/${nameAt(2)}`);
-  await healing.afterSurvey(await scanBucket(parts));
+  await healing.afterScan(await scanBucket(parts));
   await healing.round();
   expect(found()).toMatchObject({ damaged: [nameAt(2)], gapIndex: 70 });
 });
@@ -227,7 +227,7 @@ describe("a read-back", () => {
     [70, 60],
   ])("after one up to entry %i starts at %i", async (index, fromIndex) => {
     const { readBack, parts, notes } = await start({ notes: { read: { beganMs: 0, index } } });
-    for (let count = 0; count < 2; count += 1) await readBack.afterSurvey(await scanBucket(parts));
+    for (let count = 0; count < 2; count += 1) await readBack.afterScan(await scanBucket(parts));
     expect(notes.now.reading).toEqual({ beganMs: nowMs, index: 100, fromIndex, after: "" });
   });
 });

@@ -39,11 +39,11 @@ const markerAt = (index: number, term: number, writer = writerIds.second) =>
 async function start(given: Given, startedMs = dueMs) {
   const term = await startTerm(given);
   term.parts.journal.index = 80;
-  const onSurvey = vi.fn(async (_: BucketScan): Promise<void> => undefined);
-  return { ...term, onSurvey, deletion: new Deletion({ ...term.parts, startedMs, onSurvey }) };
+  const onScan = vi.fn(async (_: BucketScan): Promise<void> => undefined);
+  return { ...term, onScan, deletion: new Deletion({ ...term.parts, startedMs, onScan }) };
 }
 
-describe("a survey", () => {
+describe("a scan", () => {
   test.each([
     [entriesName(11, 20), "needless"],
     [entriesName(11, 21), "kept"],
@@ -271,12 +271,12 @@ describe("an expiry", () => {
     [1000, { missing: before }, [60]],
     [1000, { missing: after }, [20, 60]],
     [0, { damaged: after }, [20, 60]],
-  ])("to %i ms, whose survey finds %j, keeps the bases %j", async (keepMs, found, kept) => {
-    const { deletion, notes, onSurvey, state } = await start({
+  ])("to %i ms, whose scan finds %j, keeps the bases %j", async (keepMs, found, kept) => {
+    const { deletion, notes, onScan, state } = await start({
       notes: { keepMs },
       segments: "gapIndex" in found ? [] : segments,
     });
-    onSurvey.mockImplementation(async () => notes.update(() => found));
+    onScan.mockImplementation(async () => notes.update(() => found));
     await deletion.expire({ trustsClock: false });
     expect(state().bases.map(({ index }) => index)).toEqual(kept);
   });
@@ -347,12 +347,12 @@ describe("the time to keep", () => {
 });
 
 test("an expiry looks for lost segments first, even if two bases stay", async () => {
-  const { deletion, notes, onSurvey, state } = await start({
+  const { deletion, notes, onScan, state } = await start({
     notes: { keepMs: 1000 },
     segments: [evictedAt(0)],
     state: { bases: [oldBase, newBase, { ...newBase, index: 70, atMs: nowMs }] },
   });
-  onSurvey.mockImplementation(async () => notes.update(() => ({ missing: [nameAt(0)] })));
+  onScan.mockImplementation(async () => notes.update(() => ({ missing: [nameAt(0)] })));
   await deletion.expire({ trustsClock: true });
   expect([state().bases.length, deletion.heldBy]).toEqual([3, nameAt(0)]);
 });
