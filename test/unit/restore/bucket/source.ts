@@ -1,4 +1,6 @@
 /** A simulated cluster with a bucket, and the means to restore it and to start the result. */
+import { onTestFinished } from "vitest";
+
 import { BucketCalls } from "../../../../src/restore/bucket/bucket-calls.js";
 import { restoreFromBucket } from "../../../../src/restore/bucket/restore-from-bucket.js";
 import type { BucketRestoreParts } from "../../../../src/restore/bucket/restore-from-bucket.js";
@@ -15,13 +17,16 @@ import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";
 import { quickDisk } from "../../storage/simulated.js";
 
 const shortRaftLog = { raftLogFileBytes: 16_384, checkpointBytes: 8192, raftLogKeepBytes: 0 };
-/** Each restore needs another seed, or it would get the same cluster id. */
-let seed = 100;
+const firstSeed = 100;
+/** Each restore of a test needs another seed, or it would get the same cluster id. */
+let seed = firstSeed;
 
 export type Source = Awaited<ReturnType<typeof startSource>>;
 
 /** Starts a cluster of one node with the log `orders`, and waits for its first base. */
 export async function startSource(settings: LogSettings = {}, given: BucketClusterOptions = {}) {
+  // Files share a process, so a test would otherwise depend on which ones ran before it.
+  onTestFinished(() => void (seed = firstSeed));
   const options = { ...shortRaftLog, ...given.options };
   const bucketLimits = { heldBytesMax: 50_000, partBytes: 1000, ...given.bucketLimits };
   const made = await startBucketCluster({ nodes: 1, ...given, options, bucketLimits });

@@ -123,6 +123,8 @@ test("a slow reader misses nothing while its segments are evicted", async () => 
 test("a restore that expiry overtakes fails, and never ends early", async () => {
   const source = await startSource({}, { options: { backupKeepMs: 10_000 } });
   const untilMs = await source.fill(10);
+  // The cluster drops a base before it deletes the objects, and in between a restore still works.
+  const baseKeys = source.keys("bases/");
   const hasPlan = () =>
     source.store.requests.some(
       ({ caller, keys }) => caller === "test" && keys[0]?.endsWith("bases/"),
@@ -132,7 +134,7 @@ test("a restore that expiry overtakes fails, and never ends early", async () => 
     caller === "test" &&
     isJournalList(keys) &&
     hasPlan() &&
-    source.bases().some(({ atMs }) => atMs <= untilMs)
+    baseKeys.some((key) => source.store.bytesOf(key) !== undefined)
       ? "down"
       : undefined;
   await expect(source.restore({ untilMs })).rejects.toThrow("The base has expired");
