@@ -22,7 +22,7 @@ import type { NodeProcess } from "../../../../test/support/cluster/harness.js";
 import { median } from "../../../../test/support/cluster/poll.js";
 import { usageOf } from "../../machine/usage.js";
 import type { BenchOptions } from "../../options.js";
-import { filesIn, restart, startNodes } from "./nodes.js";
+import { filesIn, restart, startNodes, untilIdle } from "./nodes.js";
 import type { Nodes } from "./nodes.js";
 import { spaced } from "./trial.js";
 import type { Figure, Row, Trial } from "./trial.js";
@@ -110,6 +110,8 @@ async function makeSegments({ node, client }: Nodes, count: number): Promise<voi
   if (code !== 0) throw new Error("The node didn't stop in time. Is the disk busy?");
   await addSegments(node, count - 1);
   await restart(node);
+  // For Kafka's search by time, the node first scans the segments that it didn't write itself.
+  await untilIdle(node);
   const found = filesIn(node, "log").filter(({ name }) => name.endsWith(".log")).length;
   if (found !== count) throw new Error(`The log has ${found} segments instead of ${count}.`);
 }
