@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 
 import { guardedTerminal } from "../../../src/cli/standard-output.js";
 import { escapeKeepingColor, writeText } from "../../../src/cli/terminal-text.js";
+import { drained } from "../../support/drained.js";
 
 test.each([
   [Buffer.from("\x1b]0;title\x07"), "\\u001b]0;title\\u0007"],
@@ -17,7 +18,7 @@ test.each([
   const guarded = guardedTerminal(terminal);
   for (const byte of bytes) guarded.write(Buffer.of(byte));
   await finished(guarded.end());
-  expect(String(terminal.read())).toBe(shown);
+  expect(drained(terminal)).toBe(shown);
 });
 
 test.each([
@@ -26,7 +27,7 @@ test.each([
 ])("messages get escapes only on a terminal: %s", (isTTY, shown) => {
   const stream = Object.assign(new PassThrough(), { isTTY });
   writeText(stream as never, "\x1b\r\n");
-  expect(String(stream.read())).toBe(shown);
+  expect(drained(stream)).toBe(shown);
 });
 
 test("a node's log keeps only its colours", () => {

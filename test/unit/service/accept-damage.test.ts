@@ -9,6 +9,7 @@ import { present } from "../../../src/common/assert.js";
 import { segmentPath } from "../../../src/storage/commit-log/segment.js";
 import { startBucketCluster } from "../../support/bucket-cluster.js";
 import type { BucketClusterOptions } from "../../support/bucket-cluster.js";
+import { drained } from "../../support/drained.js";
 import { startSource } from "../restore/bucket/source.js";
 import { surroundingsOf } from "../cli/proglog/run-with.js";
 import { startWithBucket } from "./bucket/world.js";
@@ -50,7 +51,7 @@ async function start(options: BucketClusterOptions, settings: LogSettings = { ke
       const stdout = new PassThrough();
       const around = surroundingsOf(cluster.client(), complaints, stdout);
       const code = await runProglog(["logs", "accept-damage", "users", ...flags], around);
-      return { code, printed: String(stdout.read() ?? "").trim(), notes: complaints.join("\n") };
+      return { code, printed: drained(stdout).trim(), notes: complaints.join("\n") };
     },
     /** All members have the same intact segments with all other records, even after a restart. */
     async expectWithout(...lost: number[]): Promise<void> {

@@ -12,6 +12,7 @@ import type { TestCluster, TestNode } from "../../../src/testing/index.js";
 import { read } from "../../repo/tidy/tree.js";
 import { startBucketCluster } from "../../support/bucket-cluster.js";
 import type { BucketCluster, BucketClusterOptions } from "../../support/bucket-cluster.js";
+import { drained } from "../../support/drained.js";
 import { surroundingsOf } from "../cli/proglog/run-with.js";
 
 const address = "s3://simulated/proglog";
@@ -59,7 +60,7 @@ async function gaugesOf(node: TestNode): Promise<Record<string, number>> {
 async function printed(cluster: TestCluster, line: string): Promise<string> {
   const stdout = new PassThrough();
   await runProglog(line.split(" "), surroundingsOf(cluster.client(), [], stdout));
-  return String(stdout.read());
+  return drained(stdout);
 }
 
 const quiet = { bucket_failing_seconds: 0, bucket_missing_objects: 0, bucket_is_unused: 0 };

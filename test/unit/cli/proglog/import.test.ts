@@ -18,6 +18,7 @@ import { Client, startNode } from "../../../../src/index.js";
 import { decodeRecords, readBatchHeader } from "../../../../src/kafka/records/batch-decoder.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 import { unpackFormat } from "../../../formats/packed.js";
+import { drained } from "../../../support/drained.js";
 import { batchOf } from "../../../support/kafka-batches.js";
 import { surroundingsOf } from "./run-with.js";
 import type { Ended } from "./run-with.js";
@@ -39,7 +40,7 @@ async function run(line: string, chunks: readonly Buffer[] = []): Promise<Ended>
     ...surroundingsOf(cluster.client({ servers, discovery: false }), complaints, stdout),
     stdin: Readable.from(chunks),
   });
-  return { code, complaints, printed: String(stdout.read() ?? "") };
+  return { code, complaints, printed: drained(stdout) };
 }
 
 /** Imports into a new log, and exports that log again, without offsets and times. */

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import { drained } from "../../../support/drained.js";
 import { surroundingsOf } from "./run-with.js";
 import type { Ended } from "./run-with.js";
 
@@ -25,7 +26,7 @@ async function run(line: string): Promise<Ended> {
   const stdout = new PassThrough();
   const words = line.split(" ").map((word) => word.replace("''", ""));
   const code = await runProglog(words, surroundingsOf(cluster.client(), complaints, stdout));
-  return { code, complaints, printed: String(stdout.read() ?? "") };
+  return { code, complaints, printed: drained(stdout) };
 }
 
 test.each([

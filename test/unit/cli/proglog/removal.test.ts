@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import { drained } from "../../../support/drained.js";
 import { surroundingsOf } from "./run-with.js";
 import type { Ended } from "./run-with.js";
 
@@ -32,7 +33,7 @@ async function run(line: string, input = ""): Promise<Ended> {
   const words = line.split(" ").map((word) => word.replace("''", ""));
   const usual = surroundingsOf(cluster.client(), complaints, stdout);
   const code = await runProglog(words, { ...usual, stdin: Readable.from([Buffer.from(input)]) });
-  return { code, complaints, printed: String(stdout.read() ?? "") };
+  return { code, complaints, printed: drained(stdout) };
 }
 
 test.each([
@@ -145,7 +146,7 @@ test.each(["--topic stock", "--log stock --contains v", "--log stock --to latest
     });
     const stdout = new PassThrough();
     await runProglog(["consume", ...flags.split(" ")], surroundingsOf(client, [], stdout));
-    expect(String(stdout.read())).toBe("v-a\nv-new\n");
+    expect(drained(stdout)).toBe("v-a\nv-new\n");
   },
 );
 

@@ -7,6 +7,7 @@ import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import type { ProglogContext } from "../../../../src/cli/proglog/process-context.js";
 import type { Client } from "../../../../src/client/client.js";
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
+import { drained } from "../../../support/drained.js";
 
 export interface Ended {
   readonly code: number;
@@ -33,7 +34,7 @@ export async function runWith(
   const stdout = new PassThrough();
   const usual = surroundingsOf(whole as unknown as Client, complaints, stdout);
   const code = await runProglog(args, { ...usual, ...parts });
-  return { code, complaints, printed: String(stdout.read() ?? "") };
+  return { code, complaints, printed: drained(stdout) };
 }
 
 /** The context of a command that is never stopped, reads nothing and uses this client. */

@@ -16,6 +16,7 @@ import { HttpClient } from "../../../../src/client/http.js";
 import { Client, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode } from "../../../../src/index.js";
 import { freePort } from "../../../support/cluster/ports.js";
+import { drained } from "../../../support/drained.js";
 import { surroundingsOf } from "./run-with.js";
 import type { Ended } from "./run-with.js";
 
@@ -55,7 +56,7 @@ async function run(line: string, parts: Partial<ProglogContext> = {}): Promise<E
   const usual = surroundingsOf(new Client({ servers: [node.rpcAddr] }), complaints, stdout);
   const args = line.replace(/T(\d)/g, (_, at: string) => times[Number(at)] ?? "").split(" ");
   const code = await runProglog(args, { ...usual, ...parts });
-  return { code, complaints, printed: String(stdout.read() ?? "") };
+  return { code, complaints, printed: drained(stdout) };
 }
 
 const all = "Reading all 3 partitions of the topic orders.";

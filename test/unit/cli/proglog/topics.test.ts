@@ -9,6 +9,7 @@ import { partitionName } from "../../../../src/common/api/log-description.js";
 import type { GroupDescription, GroupSummary } from "../../../../src/common/api/topics.js";
 import { LogScope } from "../../../../src/security/log-scope.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import { drained } from "../../../support/drained.js";
 import { anybody } from "../../service/calls.js";
 import { surroundingsOf } from "./run-with.js";
 
@@ -56,7 +57,7 @@ async function run(...words: string[]) {
   const complaints: string[] = [];
   const stdout = new PassThrough();
   const code = await runProglog(words, surroundingsOf(cluster.client(quiet), complaints, stdout));
-  const printed = String(stdout.read() ?? "");
+  const printed = drained(stdout);
   const rows = printed.split("\n").map((line) => line.split(/ {2,}/));
   return { code, complaints, printed, rows };
 }

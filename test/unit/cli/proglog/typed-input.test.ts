@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import { drained } from "../../../support/drained.js";
 import { runWith, surroundingsOf } from "./run-with.js";
 import type { Ended } from "./run-with.js";
 
@@ -26,7 +27,7 @@ async function run(line: string, input: string | Buffer = ""): Promise<Ended> {
     ...surroundingsOf(cluster.client(), complaints, stdout),
     stdin: Readable.from([Buffer.from(input)]),
   });
-  return { code, complaints, printed: String(stdout.read() ?? "") };
+  return { code, complaints, printed: drained(stdout) };
 }
 
 /** Appends the input to a new log. */

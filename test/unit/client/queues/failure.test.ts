@@ -8,6 +8,7 @@ import { failureOf } from "../../../../src/client/core/queues/failure.js";
 import { errorSummary, jobErrorOf } from "../../../../src/common/api/job-error.js";
 import type { JobError } from "../../../../src/common/api/job-error.js";
 import { RetryAfter } from "../../../../src/index.js";
+import { drained } from "../../../support/drained.js";
 import { surroundingsOf } from "../../cli/proglog/run-with.js";
 import { all, fail, start } from "./cluster.js";
 
@@ -44,7 +45,7 @@ test("a dead job has the message, and apart from it the causes and the stack", a
       `queues dead q ${flags}`.split(" "),
       surroundingsOf(cluster.client(), [], stdout),
     );
-    return String(stdout.read());
+    return drained(stdout);
   };
   expect(await run("--log jobs")).toMatch(
     /^0 .* {2}fetch failed, caused by Error \[ECONNREFUSED\]: connect to a\n$/,

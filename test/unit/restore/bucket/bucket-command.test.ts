@@ -11,6 +11,7 @@ import { runBucket } from "../../../../src/cli/proglog/bucket/bucket.js";
 import { Output } from "../../../../src/cli/proglog/output.js";
 import type { Client } from "../../../../src/client/client.js";
 import { systemClock } from "../../../../src/common/system.js";
+import { drained } from "../../../support/drained.js";
 import { runWith, surroundingsOf } from "../../cli/proglog/run-with.js";
 import { recoverNode, restart } from "../../service/bucket/operator.js";
 import { startSource } from "./source.js";
@@ -33,7 +34,7 @@ async function run({ time, bucket }: Source, given: Partial<BucketOptions>, type
   const session = { clock: time.clock, output, stopping, context, timeoutMs: 10_000 };
   const code = await time.wait(runBucket({ ...usual, action: "list", ...given }, session, bucket));
   await output.flush();
-  return { code, printed: String(stdout.read() ?? ""), notes: notes.join("") };
+  return { code, printed: drained(stdout), notes: notes.join("") };
 }
 
 /** A stopped cluster with three bases and evicted segments. */
