@@ -22,7 +22,7 @@ import { SmallMap, SmallSet } from "../../common/small-map.js";
 import type { OpenAppends } from "./appends/append-order.js";
 import { UnknownOutcomes } from "./appends/unknown-outcomes.js";
 import type { SharedAppend } from "./cursors/offers.js";
-import { beforeChange, closedError } from "./errors.js";
+import { beforeChange, closedError, withCause } from "./errors.js";
 import { refuseUnknownOptions } from "./options/known-options.js";
 import { checkTimeout } from "./options/read-options.js";
 import type { Consistency } from "./options/read-options.js";
@@ -157,10 +157,9 @@ export class Calls {
     return this.#isClosed;
   }
 
-  /** Adds the client's last error to the message of a timeout, which would otherwise hide it. */
+  /** Starts the message of a timeout with the client's last error, which it would otherwise hide. */
   withLastError(message: string): string {
-    const { lastError } = this.parts.transport;
-    return lastError === undefined ? message : `${message} Last error: ${lastError.message}`;
+    return withCause(this.parts.transport.lastError, message);
   }
 
   /**

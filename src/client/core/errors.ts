@@ -59,3 +59,9 @@ export async function beforeChange<T>(step: Promise<T>): Promise<T> {
     throw error instanceof ProglogError ? notApplied(error) : error;
   }
 }
+
+/** Starts the message of a timeout with the error that has caused it, if one is known. */
+export function withCause(cause: ProglogError | undefined, message: string): string {
+  if (cause === undefined) return message;
+  return `${cause.message}${/[.?!]$/.test(cause.message) ? "" : "."} ${message}`;
+}

@@ -32,6 +32,7 @@ import type { Ballot, CastBallot, KnownCluster } from "../core/cluster-rules.js"
 import { LivenessProbe } from "../core/liveness-probe.js";
 import { ReadLatencies } from "../core/read-latencies.js";
 import type { Deadline } from "../core/retries.js";
+import { UnreachedWarning } from "../core/unreached-warning.js";
 import type { ClientChannels } from "./node-calls.js";
 
 export type { Deadline, ServerInfo };
@@ -61,7 +62,10 @@ export interface ServersParts {
   readonly channels?: Pick<ClientChannels, "to" | "resolve">;
   /** For a gateway that starts over: the result of its last vote. */
   readonly standing?: KnownCluster | undefined;
-  /** Called when the cluster changes, and once if another one answers at a member's address. */
+  /**
+   * Called when the cluster changes, once if another one answers at a member's address, and once if
+   * no node has ever answered.
+   */
   readonly warn?: (message: string) => void;
   /** Called when another cluster has replaced the chosen one, before its members are known. */
   readonly onReplaced?: (formerId: string) => void;
@@ -122,6 +126,7 @@ export class Servers {
   #refreshedMs: number | undefined;
   #silentRounds = 0;
   #hasWarned = false;
+  readonly #unreached: UnreachedWarning;
   #refusal: ProglogError | undefined;
   /** Why a node most recently failed to answer. Undefined once a node answers. */
   #silence: string | undefined;
@@ -133,6 +138,7 @@ export class Servers {
   constructor(parts: ServersParts) {
     this.#parts = parts;
     this.latencies = new ReadLatencies(parts.clock);
+    this.#unreached = new UnreachedWarning(parts.clock, (message) => parts.warn?.(message));
     this.position = new KnownPosition({
       clock: parts.clock,
       clusterId: () => this.choice.id,
@@ -237,12 +243,19 @@ export class Servers {
       .catch((error: unknown) => {
         // Its channel would keep dialling, and so keep an idle program from ending.
         if (this.#unverified.has(address)) this.#dropChannel(address);
+        this.#noteContact(isRefusal(error));
         throw error;
       });
+    this.#noteContact(true);
     if (typeof list?.clusterId !== "string") return undefined;
     const { clusterId, node, leader, recoveredFrom } = list;
     if (this.#parts.seeds.includes(address)) this.#seedNodes.set(address, node.id);
     return { clusterId, node: node.id, hasLeader: leader !== null, recoveredFrom, list };
+  }
+
+  #noteContact(isAnswered: boolean): void {
+    if (isAnswered) this.#unreached.noteAnswer();
+    else this.#unreached.noteFailure(() => this.noAnswer().message);
   }
 
   #dropChannel(address: string): void {
@@ -334,6 +347,7 @@ export class Servers {
   }
 
   succeeded(address: string): void {
+    this.#unreached.noteAnswer();
     this.#lastError = undefined;
     this.#failing.delete(address);
     this.liveness.forget(address);
@@ -553,6 +567,7 @@ export class Servers {
       }
     });
     if (answers === 0) this.#lastError ??= this.noAnswer();
+    this.#noteContact(answers > 0);
     if (answers > 0) this.#silentRounds = 0;
     else if (suspect === undefined) this.#silentRounds = Math.min(this.#silentRounds + 1, 4);
     return answers > 0;

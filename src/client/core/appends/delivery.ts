@@ -9,7 +9,7 @@
 import type { KeyCondition } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
-import { notApplied, withOutcome } from "../errors.js";
+import { notApplied, withCause, withOutcome } from "../errors.js";
 import type { UnknownOutcomes } from "./unknown-outcomes.js";
 
 /** A producer's id, and the sequence of one of its appends. */
@@ -229,7 +229,7 @@ export class Delivery {
     const last = ending.type === "late" ? ending.last : undefined;
     const cause = ending.type === "aborted" ? ending.reason : last;
     const shown = ending.type === "late" ? (last ?? ending.clientError) : undefined;
-    const detail = `${whyOf(ending)}${shown ? ` Last error: ${shown.message}` : ""}`;
+    const detail = withCause(shown, whyOf(ending));
     // After an unknown outcome, a retry is safe only if the program chose an idempotency key or a
     // sequence, by which the cluster can detect the duplicate.
     const retryable = ending.type !== "closed" && (!this.mayBeApplied || this.isNamed);

@@ -18,7 +18,7 @@ import type { Calls } from "../calls.js";
 import { restoreMsMin } from "../consumers/bookmark.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import type { LogLookup } from "../log-lookup.js";
-import { beforeChange, hasCode, invalid, trimmedTo } from "../errors.js";
+import { beforeChange, hasCode, invalid, trimmedTo, withCause } from "../errors.js";
 import type { AfterLoop, AfterStep } from "../options/append-options.js";
 import { checkKey, conditionsOf } from "../options/key-options.js";
 import type { IfUnchanged, KeyOptions } from "../options/key-options.js";
@@ -532,9 +532,11 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   async #within<T>(step: Promise<T>, signal: AbortSignal, timeoutMs: number): Promise<T> {
     const late = new AbortController();
     const timer = this.#parts.calls.parts.clock.setTimer(timeoutMs, () => {
-      const detail = this.#parts.calls.withLastError(
-        "Nothing was appended, because the update() callback or an earlier call took too long.",
-      );
+      const { lastError } = this.#parts.calls.parts.transport;
+      const detail =
+        lastError === undefined
+          ? "Nothing was appended, because the update() callback or an earlier call took too long."
+          : withCause(lastError, `Nothing was appended in ${timeoutMs} ms.`);
       late.abort(errorIn(new ProglogError("unavailable", detail), this.#parts.log.context));
     });
     const wait = linkedAbort(signal, late.signal);

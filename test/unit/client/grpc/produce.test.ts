@@ -732,7 +732,7 @@ describe("a call", () => {
     onTestFinished(async () => client.close());
     const error = await failureOf(client.produce("a"));
     expect(error).toMatchObject({ outcome: "not_applied", retryable: true });
-    expect(error.message).toContain("Last error");
+    expect(error.message).toMatch(new RegExp(`^.*${address}.* The append was not acknowledged`));
   });
 
   test("ends at its deadline with unknown if it was sent", async () => {

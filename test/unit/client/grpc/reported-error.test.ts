@@ -25,7 +25,7 @@ test("a timeout names the node that is down, but not after the node has answered
   const log = client.log("a", { create: { keys: true } });
   const table = await log.table();
   node.crash();
-  await expect(table.waitFor(9)).rejects.toThrow(new RegExp(`Last error: .*${node.name}`));
+  await expect(table.waitFor(9)).rejects.toThrow(new RegExp(`${node.name}.* The call timed out`));
   await node.restart();
   await table.waitFor((await log.produce("x", { key: "k" })).offset);
   expect(await table.waitFor(9).catch(String)).toMatch(/offset 9\. Context/);
