@@ -256,7 +256,7 @@ export class HttpClient extends HttpLog {
       ...shared,
       servers,
       keyReads: new HttpKeyReads(transport),
-      keyReadLimit: new KeyReadLimit(),
+      keyReadLimit: new KeyReadLimit(servers),
       pending: new Map<Promise<unknown>, LogLookup>(),
       buffer: new SharedBuffer(appendsWaitingMax),
       // A program may make several calls after each `ready()`.

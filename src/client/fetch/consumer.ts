@@ -40,6 +40,7 @@ import { fingerprintOf, linesFrom, runsOf } from "./lines.js";
 import type { Lines } from "./lines.js";
 import { HttpCursorRecord, pageStartOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
+import { kindOf } from "./request-limit.js";
 import { toJson } from "./servers.js";
 import { HttpStream } from "./stream.js";
 import type { FetchParts, FetchTransport } from "./transport.js";
@@ -173,7 +174,8 @@ export class HttpConsumer {
       limit.start(this.#next);
       const isConfirmed = this.#failures === 0 || this.#range.follow || purgeCount !== undefined;
       const consistency = isConfirmed ? this.#range.consistency : "local";
-      const stream = this.#open(better ?? servers.readTarget(failed), consistency);
+      const release = await this.#admit();
+      const stream = this.#open(better ?? servers.readTarget(failed), consistency, release);
       better = undefined;
       this.#isOlder = false;
       this.#longestWaitMs = 0;
@@ -280,14 +282,30 @@ export class HttpConsumer {
     }
   }
 
-  #open(server: string, consistency: Consistency): HttpStream {
+  /**
+   * Counts a stream without `follow` among the client's open requests, but only until its first
+   * data. From then on, the program decides how long it stays open.
+   *
+   * @returns The function that ends this. @throws the signal's reason.
+   */
+  async #admit(): Promise<() => void> {
+    const { signal, follow } = this.#range;
+    if (follow) return () => undefined;
+    const { requests } = this.#parts.servers;
+    const kind = kindOf("GET", dataPath(this.#parts.log, ""));
+    await requests.take(kind, { signal, deadlineMs: Infinity, outcome: null });
+    return () => requests.give(kind);
+  }
+
+  #open(server: string, consistency: Consistency, onStarted: () => void): HttpStream {
     const { servers, log, clock } = this.#parts;
     const { signal, follow, purgeCount } = this.#range;
     const from = this.#resumption.open(this.#next, this.#markReader(server, signal));
     const terms = `follow=${String(follow)}&consistency=${consistency}`;
     const guard = purgeCount === undefined || this.#isOlder ? "" : `&purgeCount=${purgeCount}`;
     const path = dataPath(log, `from=${from}&${terms}${guard}${this.#keyQuery}`);
-    return new HttpStream({ server, servers, clock, path, openMs: this.#openMs, signal });
+    const openMs = this.#openMs;
+    return new HttpStream({ server, servers, clock, path, openMs, signal, onStarted });
   }
 
   get #keyQuery(): string {

@@ -1,8 +1,8 @@
 /**
- * Limits an HTTP client's concurrent reads of keys. Each needs a connection, and thousands at once
- * would all time out.
+ * Limits an HTTP client's concurrent reads of keys, well below the bound on all its requests
+ * (request-limit.ts). More at once would be no quicker, and transactions would only conflict more.
  *
- * Each log has its own limit, and an overdue read stops counting, because it may wait for the
+ * One log can't take all permits. An overdue read stops counting, because it may wait for the
  * bucket. A browser is the exception. It queues the requests beyond its six connections, and the
  * client would take that wait for a silent server.
  */
@@ -11,13 +11,19 @@ import { Semaphore } from "../../common/semaphore.js";
 import { overdueMs } from "../core/liveness-probe.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import type { Deadline } from "../core/retries.js";
+import type { HttpServers } from "./servers.js";
 
-const inFlightMax = { browser: 6, perLog: 64 };
+const inFlightMax = { browser: 6, client: 100, perLog: 64 };
 
 export class KeyReadLimit {
+  readonly #servers: Pick<HttpServers, "isReconnecting">;
   readonly #isBrowser = "document" in globalThis || "importScripts" in globalThis;
-  /** By log, or in a browser by this object. A read waits only until its deadline. */
-  readonly #permits = new WeakMap<object, Semaphore>();
+  readonly #ofClient = semaphoreOf(this.#isBrowser ? inFlightMax.browser : inFlightMax.client);
+  readonly #ofLog = new WeakMap<LogLookup, Semaphore>();
+
+  constructor(servers: Pick<HttpServers, "isReconnecting">) {
+    this.#servers = servers;
+  }
 
   /**
    * Waits until a read may start.
@@ -27,23 +33,38 @@ export class KeyReadLimit {
    */
   async admit(log: LogLookup, { signal, deadlineMs }: Deadline): Promise<() => void> {
     const { clock } = log.calls.parts;
-    const ms = Math.max(1, deadlineMs - clock.now());
-    const release = await this.#permitsOf(log).acquire(signal, { clock, ms, error: lateError });
-    if (this.#isBrowser) return release;
-    const timer = clock.setTimer(overdueMs, release);
-    return () => {
+    const acquire = async (permits: Semaphore): Promise<() => void> =>
+      permits.acquire(signal, {
+        clock,
+        ms: Math.max(1, deadlineMs - clock.now()),
+        error: lateError,
+      });
+    if (this.#isBrowser) return acquire(this.#ofClient);
+    const ofLog = this.#ofLog.get(log) ?? semaphoreOf(inFlightMax.perLog);
+    this.#ofLog.set(log, ofLog);
+    const releaseLog = await acquire(ofLog);
+    const releaseClient = await acquire(this.#ofClient).catch((error: unknown) => {
+      releaseLog();
+      throw error;
+    });
+    const release = (): void => {
       timer.cancel();
-      release();
+      releaseClient();
+      releaseLog();
     };
+    // While a server restarts, all reads are overdue, and more of them would only flood it.
+    const onOverdue = (): void => {
+      if (this.#servers.isReconnecting) timer = clock.setTimer(overdueMs, onOverdue);
+      else release();
+    };
+    let timer = clock.setTimer(overdueMs, onOverdue);
+    return release;
   }
+}
 
-  #permitsOf(log: LogLookup): Semaphore {
-    const owner = this.#isBrowser ? this : log;
-    const placesMax = this.#isBrowser ? inFlightMax.browser : inFlightMax.perLog;
-    const permits = this.#permits.get(owner) ?? new Semaphore({ placesMax, waitingMax: Infinity });
-    this.#permits.set(owner, permits);
-    return permits;
-  }
+/** Its queue needs no limit, because a read waits only until its deadline. */
+function semaphoreOf(placesMax: number): Semaphore {
+  return new Semaphore({ placesMax, waitingMax: Infinity });
 }
 
 function lateError(): ProglogError {

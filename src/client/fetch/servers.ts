@@ -11,16 +11,19 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { setIdleTimer } from "../../common/idle-timeout.js";
 import { parseJson } from "../../common/text/parse-json.js";
+import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
 import { KnownPosition } from "../core/appends/known-position.js";
 import { LivenessProbe, overdueMs } from "../core/liveness-probe.js";
 import { ReadLatencies } from "../core/read-latencies.js";
+import { UnreachedWarning } from "../core/unreached-warning.js";
 import { ClusterGuard } from "./cluster-guard.js";
 import type { PlainInit } from "./cluster-guard.js";
 import { withCountedBody } from "./counted-body.js";
-import { silent } from "./errors.js";
+import { asError, silent } from "./errors.js";
 import { probeResponseOf, sendProbe } from "./liveness-probe.js";
+import { kindOf, RequestLimit } from "./request-limit.js";
 
 export interface HttpServersParts {
   /** Base URLs, at least one. */
@@ -60,6 +63,7 @@ export class HttpServers {
   readonly latencies: ReadLatencies;
   readonly position: KnownPosition;
   readonly features: Features;
+  readonly requests: RequestLimit;
   readonly #urls: readonly string[];
   readonly #clock: Clock;
   /** By server: until when calls avoid it. */
@@ -70,10 +74,21 @@ export class HttpServers {
   readonly #open = new Set<{ readonly server: string; readonly dueMs: number }>();
   readonly liveness: LivenessProbe;
   #at = 0;
+  /** When a connection was last refused or broken. */
+  #brokenMs = -Infinity;
 
   constructor({ urls, fetch: send, clock, traceparent, warn }: HttpServersParts) {
+    const unreached = new UnreachedWarning(clock, warn);
     const fetch: typeof send = async (input, init) => {
-      const response = await send(input, init);
+      const response = await send(input, init).catch((error: unknown) => {
+        const isAborted = init?.signal?.aborted === true;
+        if (!isAborted) this.#brokenMs = clock.now();
+        // Such an error is about the program's token function.
+        if (isAborted || !(error instanceof ProglogError))
+          unreached.noteFailure(() => noAnswerAt(urls, isAborted ? undefined : error));
+        throw error;
+      });
+      unreached.noteAnswer();
       const position = Number(response.headers.get("x-proglog-position") ?? NaN);
       this.position.hear(response.headers.get("x-proglog-cluster-id"), position);
       return response;
@@ -92,6 +107,7 @@ export class HttpServers {
     this.traceparent = traceparent;
     this.#clock = clock;
     this.features = new Features(clock);
+    this.requests = new RequestLimit(clock);
     this.latencies = new ReadLatencies(clock);
     this.liveness = new LivenessProbe({
       clock,
@@ -108,6 +124,11 @@ export class HttpServers {
     const nowMs = this.#clock.now();
     const overdue = [...this.#open].find(({ dueMs }) => dueMs <= nowMs);
     return choice.refusal ?? lastError ?? (overdue && silent(overdue.server));
+  }
+
+  /** True if slow calls may just be retrying, because a connection has failed a moment ago. */
+  get isReconnecting(): boolean {
+    return this.#clock.now() - this.#brokenMs < overdueMs;
   }
 
   /** The server to use now. */
@@ -204,12 +225,34 @@ export class HttpServers {
     take: (from: Response) => Promise<T>,
   ): Promise<T> {
     const { path, init, signal, traceparent = this.traceparent() ?? null } = asked;
-    const { deadlineMs = Infinity } = asked;
+    const { deadlineMs = Infinity, heldMs = 0 } = asked;
     if (!this.cluster.maySend(server))
       await this.cluster.choice.confirm({ signal, deadlineMs }, server).catch((error: unknown) => {
         if (!signal.aborted) this.cluster.lastError = ProglogError.from(error);
         throw error;
       });
+    const method = init?.method ?? "GET";
+    const kind = kindOf(method, path);
+    if (heldMs > 0) return this.#send(server, asked, { kind, traceparent }, take);
+    // The timers of a request start after this wait, or the server would be blamed for it.
+    if (!this.requests.tryTake(kind)) {
+      const outcome = method === "GET" ? null : "not_applied";
+      await this.requests.take(kind, { signal, deadlineMs, outcome });
+    }
+    try {
+      return await this.#send(server, asked, { kind, traceparent }, take);
+    } finally {
+      this.requests.give(kind);
+    }
+  }
+
+  async #send<T>(
+    server: string,
+    asked: RequestTry,
+    { kind, traceparent }: { readonly kind: string; readonly traceparent: string | null },
+    take: (from: Response) => Promise<T>,
+  ): Promise<T> {
+    const { path, init, signal, deadlineMs = Infinity } = asked;
     let bytes = 0;
     const limit = { timeoutMs: asked.timeoutMs, deadlineMs, receivedBytes: () => bytes };
     const late = new AbortController();
@@ -222,7 +265,6 @@ export class HttpServers {
     };
     const timer = setIdleTimer(this.#clock, limit, giveUp);
     const { patienceMs, heldMs } = asked;
-    const kind = `${init?.method ?? "GET"} ${path.replace(/\?.*/, "")}`;
     const unwatch =
       patienceMs === undefined
         ? undefined
@@ -247,6 +289,11 @@ export class HttpServers {
       call.end();
     }
   }
+}
+
+function noAnswerAt(urls: readonly string[], thrown: unknown): string {
+  const why = thrown === undefined ? "" : ` ${asError(thrown, null).message}`;
+  return `No node answers at ${urls.map((url) => withoutUrlSecrets(url)).join(", ")}.${why}`;
 }
 
 export async function toJson(response: Response): Promise<unknown> {

@@ -25,6 +25,8 @@ export interface HttpStreamParts {
   /** How long the server may take to start its answer. */
   readonly openMs: number;
   readonly signal: AbortSignal;
+  /** Called once, when the first data has arrived or the stream has ended. */
+  readonly onStarted: () => void;
 }
 
 function isBlank(text: string): boolean {
@@ -43,10 +45,12 @@ export class HttpStream {
   #parts: string[] = [];
   #end: { readonly error?: unknown } | undefined;
   #wake: (() => void) | undefined;
+  #onStarted: (() => void) | undefined;
 
   constructor(parts: HttpStreamParts) {
     this.server = parts.server;
     this.#path = parts.path;
+    this.#onStarted = parts.onStarted;
     this.#call = linkedAbort(parts.signal);
     const { signal } = this.#call;
     const abort = (): void => this.#finish({ error: signal.reason });
@@ -122,6 +126,8 @@ export class HttpStream {
   }
 
   #wakeUp(): void {
+    this.#onStarted?.();
+    this.#onStarted = undefined;
     const wake = this.#wake;
     this.#wake = undefined;
     wake?.();

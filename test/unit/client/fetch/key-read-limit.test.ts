@@ -9,7 +9,8 @@ import { ManualClock, turns } from "../manual-clock.js";
 function start(global: string) {
   const clock = new ManualClock();
   vi.stubGlobal(global, {});
-  const limit = new KeyReadLimit();
+  const servers = { isReconnecting: false };
+  const limit = new KeyReadLimit(servers);
   vi.unstubAllGlobals();
   /** Starts reads of a new log. */
   const read = async (name: string, count: number) => {
@@ -25,7 +26,7 @@ function start(global: string) {
     await turns();
     return { admitted, errors };
   };
-  return { clock, read };
+  return { clock, read, servers };
 }
 
 test("in a browser, all logs share six reads, and further ones wait until their deadline", async () => {
@@ -46,4 +47,22 @@ test("elsewhere, slow reads delay no other log, and their own only until they ar
   slow.admitted[0]?.();
   await clock.advance(300);
   expect(slow).toMatchObject({ admitted: { length: 128 }, errors: [{ code: "unavailable" }] });
+});
+
+test("all logs together have 100 reads in flight", async () => {
+  const { read } = start("other");
+  const logs = [await read("a", 60), await read("b", 60), await read("c", 60)];
+  expect(logs.map(({ admitted }) => admitted.length)).toEqual([60, 40, 0]);
+});
+
+test("reads that only retry a broken connection keep counting", async () => {
+  const { clock, read, servers } = start("other");
+  const { admitted } = await read("a", 100);
+  servers.isReconnecting = true;
+  await clock.advance(600);
+  expect(admitted).toHaveLength(64);
+  servers.isReconnecting = false;
+  const later = await read("a", 1);
+  await clock.advance(200);
+  expect(later.admitted).toHaveLength(1);
 });
