@@ -48,7 +48,10 @@ export type BaseAtomicOptions<CursorItem> = Pick<
   (typeof optionNames)[number]
 >;
 
-type Options = BaseAtomicOptions<{ readonly offset: number }>;
+interface Options extends BaseAtomicOptions<{ readonly offset: number }> {
+  /** Only for `commit`: it carries several transactions. */
+  readonly isShared?: boolean;
+}
 
 /** The transport of atomic appends, which the gRPC and HTTP clients each implement. */
 export interface AtomicWire<Records> {
@@ -87,6 +90,9 @@ const bytesPerMs = 250;
  */
 const highWater = { calls: 8 * producersMax, bytes: 4 * 1024 * 1024 };
 
+/** A failure that is older than the longest try explains nothing. */
+const failureMsMax = 10_000;
+
 /** The size limits of a shared append (cursors/shared-moves.ts). */
 const sharedMax = { records: 1000, bytes: 256 * 1024 };
 
@@ -105,6 +111,11 @@ interface Sending<Records> {
   readonly parts: readonly CheckedPart<Records>[];
   /** The calls of a shared append. Undefined for a single call. */
   readonly calls?: SharedAppend["calls"];
+  /**
+   * True if it serves several calls. It's then retried only while an earlier try may have been
+   * applied. After a refusal, each call continues by itself, with its own deadline and outcome.
+   */
+  readonly isShared: boolean;
   readonly bytes: number;
   readonly delivery: Delivery;
   /** What to do after the latest try. Undefined before the first try. */
@@ -121,12 +132,20 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   /** The client's own `ready()` covers all atomic appends. */
   readonly #readiness: Readiness;
   #bytes = 0;
+  /** Why the latest try has failed, if the cause is temporary. */
+  #failure: { readonly error: ProglogError; readonly atMs: number } | undefined;
 
   constructor({ calls, readiness }: LogLookup, wire: AtomicWire<Records>) {
     this.#calls = calls;
     this.wire = wire;
     this.#readiness = readiness;
     calls.sendShared = async (append) => this.#sendShared(append);
+  }
+
+  /** Why commits are failing for now. Undefined if the latest try got a final answer. */
+  get lastError(): ProglogError | undefined {
+    const { error, atMs = -Infinity } = this.#failure ?? {};
+    return this.#calls.parts.clock.now() - atMs < failureMsMax ? error : undefined;
   }
 
   /** @throws ProglogError whose `outcome` says what happened to all parts. */
@@ -191,11 +210,16 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     move: PendingStep | undefined,
   ): Promise<AtomicReceipt> {
     const { clock, deliveryTimeoutMs } = this.#calls.parts;
-    const { idempotencyKey, signal, timeoutMs = deliveryTimeoutMs } = options;
+    const { idempotencyKey, signal, timeoutMs = deliveryTimeoutMs, isShared = false } = options;
     const written = parts.filter(({ count }) => count > 0).map(({ lookup }) => lookup);
     const named = namedIn(written, idempotencyKey, this.#calls.unknownOutcomes);
     const delivery = new Delivery({ named, parts });
-    const sending: Sending<Records> = { parts, bytes: bytesOfAtomic({ parts }), delivery };
+    const sending: Sending<Records> = {
+      parts,
+      isShared,
+      bytes: bytesOfAtomic({ parts }),
+      delivery,
+    };
     this.#checkCapacity(sending);
     const deadlineMs = clock.now() + timeoutMs;
     const traceparent = this.wire.traceparent();
@@ -254,12 +278,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     }
   }
 
-  /**
-   * Sends a shared append (cursors/shared-moves.ts). It's retried only while an earlier try may
-   * have been applied.
-   *
-   * @throws ProglogError
-   */
+  /** Sends a shared append (cursors/shared-moves.ts). @throws ProglogError */
   async #sendShared({
     cursor,
     delivery,
@@ -274,7 +293,8 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       const records = this.wire.join(part.records);
       return { lookup, log: lookup.name, logId: lookup.id, records, count, hasJobOptions: false };
     });
-    const sending: Sending<Records> = { parts, calls, bytes: bytesOfAtomic({ parts }), delivery };
+    const bytes = bytesOfAtomic({ parts });
+    const sending: Sending<Records> = { parts, calls, isShared: true, bytes, delivery };
     const startMs = clock.now();
     const open = this.#calls.begin();
     void ended.then(() => open.abort(endedError()));
@@ -380,6 +400,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       position.hearRefusal(clusterId, error);
       parts[Number(error.fields["part"])]?.lookup.note(error);
       sending.verdict = delivery.failed(error);
+      this.#failure = sending.verdict === "retry" ? { error, atMs: clock.now() } : undefined;
       if (sending.verdict === "fence") {
         sending.verdict = delivery.errorAfterFence(
           error,
@@ -391,8 +412,9 @@ export class AtomicProducer<Records extends { readonly length: number }> {
         // stuck, which lets its calls be sent separately.
         const isStuck = delivery.unsureCount >= (sending.verdict === "retry" ? 2 : 1);
         if (isStuck && (await fenceAtomic(parts, request, limits))) delivery.markFenced();
-        if (!delivery.mayBeApplied) sending.verdict = error;
       }
+      if (sending.isShared && sending.verdict !== "renumber" && !delivery.mayBeApplied)
+        sending.verdict = error.outcome === "applied" ? error : notApplied(error);
       if (sending.verdict !== "retry") throw error;
     };
     const tryAt = async (server: string, one: Try): Promise<AtomicReceipt> => {
@@ -410,11 +432,10 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       return this.wire.send(server, { timeoutMs, since: delivery.since, ...request }, one);
     };
     try {
-      return await withRetries(
-        { clock, route: { check, ...transport.route() }, rules },
-        limits,
-        tryAt,
-      );
+      const route = { check, ...transport.route() };
+      const receipt = await withRetries({ clock, route, rules }, limits, tryAt);
+      this.#failure = undefined;
+      return receipt;
     } catch (error) {
       if (sending.verdict !== "renumber") throw error;
       sending.verdict = "retry";

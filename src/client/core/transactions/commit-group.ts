@@ -7,6 +7,7 @@
  * - The append has the conditions of all members, even of those that threw or wrote nothing.
  * - No member gets its function's result unless the append was applied.
  * - The append has no run whose call has ended, and no run that saw the writes of such a run.
+ * - A refused append isn't sent again, so a member that times out later knows that it isn't stored.
  */
 import { unlessAborted } from "../../../common/abort.js";
 import { atomicPartsMax, bytesOfAtomic } from "../../../common/api/atomic.js";
@@ -24,6 +25,7 @@ import type { Draft } from "./draft.js";
 import type { GuestReads } from "./guest-reads.js";
 import { idOf } from "./read-set.js";
 import type { SeenKey } from "./read-set.js";
+import type { Turn } from "./sharing-budget.js";
 
 const groupBytesMax = 256 * 1024;
 /**
@@ -70,9 +72,12 @@ export class CommitGroup<Records extends { readonly length: number }> {
   readonly #logs = new Map<string, LogLookup>();
   readonly #abandoned = new AbortController();
   readonly #closesAtMs: number;
+  readonly #turn: Turn;
   #bytes = 0;
 
-  constructor(clock: Clock, atomic: AtomicProducer<Records>, hostRunMs: number) {
+  /** @param turn The host's turn, to which the group adds its guests and their time. */
+  constructor(clock: Clock, atomic: AtomicProducer<Records>, turn: Turn, hostRunMs: number) {
+    this.#turn = turn;
     this.#closesAtMs = clock.now() + Math.min(gatherMs.max, Math.max(gatherMs.min, hostRunMs));
     this.#clock = clock;
     this.#atomic = atomic;
@@ -81,9 +86,12 @@ export class CommitGroup<Records extends { readonly length: number }> {
   /** Runs the guests' functions, and starts the append. @returns Undefined if nobody has joined. */
   start(host: Member<Records>, guests: readonly Queued<Records>[]): Invitation<Records>["started"] {
     const started: Invitation<Records>["started"] = Promise.resolve().then(async () => {
+      const startMs = this.#clock.now();
       if (this.#admit(host) === "admitted") await this.#gather(host, guests, started);
       const left = this.#members.findIndex(({ signal }) => signal.aborted);
       const members = this.#members.slice(0, left < 0 ? undefined : left);
+      this.#turn.guestsMs += this.#clock.now() - startMs;
+      this.#turn.joinedCount = Math.max(0, members.length - 1);
       let writers = writersOf(members).length;
       const leave = (): void => {
         if ((writers -= 1) === 0) this.#abandoned.abort();
@@ -99,19 +107,21 @@ export class CommitGroup<Records extends { readonly length: number }> {
     started: Invitation<Records>["started"],
   ): Promise<void> {
     const written = host.draft.updated.map(idOf);
-    let turn: Promise<undefined> | undefined;
+    let nextTask: Promise<undefined> | undefined;
     for (const guest of guests) {
       const { invite } = guest;
       const reads = invite && guest.takeReads(written);
       if (invite === undefined || reads === undefined) continue;
+      // A prefetch was counted when it started.
+      if (!reads.isLoaded) this.#turn.invitedCount += 1;
       reads.earlier = writersOf(this.#members).map(({ own }) => own);
       const answered = new Promise<Member<Records> | undefined>((answer) => {
         guest.invite = undefined;
         invite({ reads, answer, started });
       });
       // The group doesn't wait for a function that needs I/O or a timer.
-      turn ??= nextTurn(this.#clock).then(() => (turn = undefined));
-      const member = await unlessAborted(Promise.race([answered, turn]), host.signal).catch(
+      nextTask ??= nextTurn(this.#clock).then(() => (nextTask = undefined));
+      const member = await unlessAborted(Promise.race([answered, nextTask]), host.signal).catch(
         () => undefined,
       );
       if (host.signal.aborted) return;
@@ -153,7 +163,7 @@ export class CommitGroup<Records extends { readonly length: number }> {
     }).filter(({ count, ifUnchanged }) => count > 0 || ifUnchanged !== undefined);
     const timeoutMs = Math.max(...members.map((member) => member.timeoutMs));
     const receipt = await this.#atomic
-      .commit(parts, { timeoutMs, signal: this.#abandoned.signal }, undefined)
+      .commit(parts, { timeoutMs, signal: this.#abandoned.signal, isShared: true }, undefined)
       .catch((error: unknown) => ProglogError.from(error));
     if (receipt instanceof ProglogError) {
       excludeSuspects(members, receipt);
@@ -178,6 +188,8 @@ function writersOf<Records>(members: readonly Member<Records>[]): Draft<Records>
 
 /** Keeps the members that may have caused an error from failing the next group too. */
 function excludeSuspects<Records>(members: readonly Member<Records>[], error: ProglogError): void {
+  // The cluster would have refused any commit.
+  if (error.retryable) return;
   const ofHost = new Set(members[0]?.draft.reads.keys.map(idOf));
   // A refusal doesn't name a long key.
   const hasChanged = (seen: SeenKey): boolean =>

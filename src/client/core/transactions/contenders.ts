@@ -8,12 +8,15 @@ import { restoreMsMin } from "../consumers/bookmark.js";
 import type { KeyReadOptions } from "../keys/key-stream.js";
 import { GuestReads, remoteCalls } from "./guest-reads.js";
 import type { ReadCall } from "./read-set.js";
+import { SharingBudget } from "./sharing-budget.js";
 
 const guestsMax = 99;
 /** A host looks only at the head of a long queue. */
 const scannedMax = 4 * guestsMax;
 /** A transaction with more reads isn't invited, because all guests prefetch theirs at once. */
 const readsMax = 16;
+/** How many keys keep their budget. It must outlive a queue, which may often be empty. */
+const budgetsMax = 1000;
 
 export class Contender<Invitation> {
   /** The ids of the keys that its last run has both read and written. */
@@ -74,6 +77,20 @@ export class Contender<Invitation> {
 export class Contenders<Invitation> {
   /** The contenders for each key, in the order of their conflicts. */
   readonly #byKey = new Map<string, Set<Contender<Invitation>>>();
+  readonly #budgets = new Map<string, SharingBudget>();
+
+  /** Returns the budget of the key with the longest queue, or undefined without any key. */
+  budgetAt(ids: readonly string[]): SharingBudget | undefined {
+    const lengthOf = (id: string): number => this.#byKey.get(id)?.size ?? 0;
+    const busiest = ids.reduce((best, id) => (lengthOf(id) > lengthOf(best) ? id : best), "");
+    if (busiest === "") return undefined;
+    const budget = this.#budgets.get(busiest) ?? new SharingBudget();
+    this.#budgets.delete(busiest);
+    this.#budgets.set(busiest, budget);
+    const [leastRecent = ""] = this.#budgets.keys();
+    if (this.#budgets.size > budgetsMax) this.#budgets.delete(leastRecent);
+    return budget;
+  }
 
   /** Sets the keys of a contender. Without any, it's forgotten. */
   move(contender: Contender<Invitation>, updated: readonly string[]): void {

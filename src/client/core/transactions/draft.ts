@@ -110,6 +110,7 @@ export class Draft<Records> {
         this.#add(queue, data, options);
       },
     };
+    this.#lostUpdates.fn = fn;
     let result: Result<T>;
     try {
       result = { value: await (watch === undefined ? fn(tx) : watch.start(() => fn(tx))) };

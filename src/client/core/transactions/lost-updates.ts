@@ -2,6 +2,9 @@
  * Warns if one run of a transaction overwrites its own update of a key, as with `Promise.all` over
  * a list that has the key twice. The sign is two overlapping reads of the key, and later two writes
  * without a read between them. Updates that follow each other never look like that.
+ *
+ * Two independent events of one key can look the same. So each function gets its own warning for
+ * each log, and a false alarm hides no real one.
  */
 import { messageIn } from "../error-context.js";
 import { warnOnce } from "../options/undefined-options.js";
@@ -16,6 +19,8 @@ interface KeyUse extends Record<ReadMethod, number> {
 
 export class LostUpdateCheck {
   readonly #keys = new Map<string, KeyUse>();
+  /** The transaction's function. Its source identifies it, because each call has a new closure. */
+  fn: unknown;
 
   /** Notes the start of a read. @returns The function to call at its end. */
   read(handle: KeyHandle, method: ReadMethod): () => void {
@@ -34,9 +39,10 @@ export class LostUpdateCheck {
     if (use.isJustWritten) {
       const message =
         "A transaction has read a key twice at the same time, and then written it twice. The " +
-        "second write doesn't see the first, so an update may be lost. Update keys one after the " +
-        "other, not with Promise.all().";
-      warnOnce(handle.lookup.calls, messageIn(message, handle.lookup.context), "lost update");
+        "second write doesn't see the first. That's harmless for independent events. Otherwise, an " +
+        "update may be lost, so update keys one after the other, not with Promise.all().";
+      const { calls, context, name } = handle.lookup;
+      warnOnce(calls, messageIn(message, context), `lost update ${name} ${String(this.fn)}`);
     }
     use.isJustWritten = true;
   }

@@ -105,7 +105,10 @@ const problems = {
   ],
 } as const;
 
-/** Warns if this write comes from a transaction function of the same client, once per client. */
+/**
+ * Warns if this write comes from a transaction function of the same client. Each log gets its own
+ * warning, so that an intended write hides no mistake elsewhere.
+ */
 export function warnOfStrayWrite(
   calls: Calls,
   kind: keyof typeof problems,
@@ -114,5 +117,6 @@ export function warnOfStrayWrite(
   if (running.size === 0 || !enclosingRuns().some((run) => run.calls === calls)) return;
   const [what, remedy] = problems[kind];
   const effect = "That call commits on its own, and again if the function is retried.";
-  warnOnce(calls, messageIn(`${what} ${effect} ${remedy}`, context), "stray write");
+  const key = `stray ${kind} ${context.log ?? ""}`;
+  warnOnce(calls, messageIn(`${what} ${effect} ${remedy}`, context), key);
 }

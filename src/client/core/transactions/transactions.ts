@@ -7,7 +7,7 @@
  * The first run locks its keys only during its commit. After a conflict, transactions queue for
  * their keys, because all but one would otherwise fail in each round. These locks only avoid wasted
  * work; correctness doesn't depend on them (keys/key-lock.ts). Those in a queue share their commit
- * if they can (commit-group.ts).
+ * if they can (commit-group.ts), and as long as that pays (sharing-budget.ts).
  */
 import { linkedAbort, unlessAborted } from "../../../common/abort.js";
 import { sleep } from "../../../common/clock.js";
@@ -19,7 +19,7 @@ import type { CheckedPart } from "../atomic/parts.js";
 import type { Calls, OpenCall } from "../calls.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import { errorIn } from "../error-context.js";
-import { beforeChange, closedError, hasCode, invalid } from "../errors.js";
+import { beforeChange, closedError, hasCode, invalid, withCause } from "../errors.js";
 import { contendedError, KeyLock } from "../keys/key-lock.js";
 import { concurrentUpdateWeight, lastTryMs } from "../keys/key-stream.js";
 import type { LogLookup } from "../log-lookup.js";
@@ -34,6 +34,7 @@ import type { Result } from "./draft.js";
 import { Input } from "./input.js";
 import { conflictAt, idOf, ReadSet } from "./read-set.js";
 import type { SeenKey } from "./read-set.js";
+import type { Turn } from "./sharing-budget.js";
 import { StrayWriteWatch, warnOfStrayWrite, watchedTransactionsMax } from "./stray-writes.js";
 import type { BaseTransactionOptions, Transaction } from "./transaction.js";
 
@@ -115,6 +116,8 @@ class TransactionCall<Records extends Sized> {
   readonly #contenders: Shared<Records>["contenders"];
   /** Set at the first conflict. */
   #contender: Queued<Records> | undefined;
+  /** Set while it has its keys for a retry, unless it can't have guests. */
+  #turn: Turn | undefined;
   readonly #input: Input | undefined;
   readonly #callerSignal: AbortSignal | undefined;
   readonly #timeoutMs: number;
@@ -167,13 +170,17 @@ class TransactionCall<Records extends Sized> {
         const result = await beforeChange(unlessAborted(draft.fill(fn, watch), signal));
         const endMs = clock.now();
         this.#conflict = await this.#settle(draft, result, endMs - startMs);
-        if (this.#conflict === undefined) return valueOf(result);
-        if (clock.now() >= this.#deadlineMs) throw this.#contended(this.#conflict);
+        if (this.#conflict === undefined) {
+          this.#endTurn(true);
+          return valueOf(result);
+        }
+        if (clock.now() >= this.#deadlineMs) throw this.#conflictError(this.#conflict);
         this.#stuckAtMs = Infinity;
         const baseMs = Math.max(pause.baseMs, clock.now() - startMs);
         const maxMs = Math.min(pause.maxMs, pause.runs * baseMs);
         const contender = this.#contend(draft, endMs);
         await this.#wait(sleep(clock, backoffMs(random, tries, { baseMs, maxMs }), signal));
+        this.#endTurn(false);
         // The first retry locks only the keys that the previous run both read and wrote. If it
         // locked read-only keys too, one change to a key that all transactions read would make them
         // all run one at a time.
@@ -190,12 +197,13 @@ class TransactionCall<Records extends Sized> {
           this.#unlock();
           contender.canHost = false;
         }
-        await this.#prefetchForGuests(contender, Math.min(prefetchMsMax, this.#deadlineMs - dueMs));
+        await this.#beginTurn(contender, Math.min(prefetchMsMax, this.#deadlineMs - dueMs));
         this.#stuckAtMs = dueMs + Math.max(lastTryMs, timeoutMs / 2);
       }
     } finally {
       // End the watch here too, because the function may never return.
       watch?.end();
+      this.#endTurn(false);
       if (this.#contender !== undefined) this.#contenders.move(this.#contender, []);
       this.#unlock();
       timer.cancel();
@@ -269,14 +277,25 @@ class TransactionCall<Records extends Sized> {
     return (await this.#outcomeOf(commit, member)) === undefined ? result : undefined;
   }
 
-  /** This comes before the host's own reads, so that other clients have less time to interfere. */
-  async #prefetchForGuests(host: Queued<Records>, waitMs: number): Promise<void> {
-    const guests = host.canHost ? this.#contenders.guestsAt(host.updated) : [];
+  /** Prefetches for the guests before the host's own reads, so others have less time to interfere. */
+  async #beginTurn(host: Queued<Records>, waitMs: number): Promise<void> {
+    const { clock } = this.#calls.parts;
+    const budget = host.canHost ? this.#contenders.budgetAt(host.updated) : undefined;
+    const turn = (this.#turn = budget?.beginTurn(clock.now()));
+    if (turn?.mayShare !== true) return;
+    const guests = this.#contenders.guestsAt(host.updated);
     const loads = guests.flatMap((guest) => guest.prefetch(host.updated) ?? []);
     if (loads.length === 0) return;
+    turn.invitedCount = loads.length;
     const waiting = linkedAbort();
-    const late = sleep(this.#calls.parts.clock, waitMs, waiting.signal);
+    const late = sleep(clock, waitMs, waiting.signal);
     await this.#wait(Promise.race([Promise.all(loads), late])).finally(() => waiting.end());
+    turn.guestsMs = clock.now() - turn.startMs;
+  }
+
+  #endTurn(isCommitted: boolean): void {
+    this.#turn?.budget.endTurn(this.#turn, this.#calls.parts.clock.now(), isCommitted);
+    this.#turn = undefined;
   }
 
   /**
@@ -296,7 +315,8 @@ class TransactionCall<Records extends Sized> {
     const error = await unlessAborted(failure, waiting.signal).catch((cause: unknown) => {
       leave();
       const why = this.#callerSignal?.aborted === true ? "was aborted" : "timed out";
-      const detail = `The transaction ${why} during its commit.`;
+      const last = why === "timed out" ? this.#atomic.lastError : undefined;
+      const detail = withCause(last, `The transaction ${why} during its commit.`);
       return new ProglogError("outcome-unknown", detail, { retryable: false, cause });
     });
     timer.cancel();
@@ -336,16 +356,12 @@ class TransactionCall<Records extends Sized> {
     const parts = await this.#wait(this.#prepare(draft, result));
     if (draft.reads.conflict !== undefined || "error" in result) return draft.reads.conflict;
     const contender = this.#contender;
-    const guests = contender?.canHost ? this.#contenders.guestsAt(draft.updated.map(idOf)) : [];
-    if (contender !== undefined && guests.length > 0) {
-      const host = {
-        contender,
-        draft,
-        parts,
-        signal: this.#open.signal,
-        timeoutMs: this.#commitMs,
-      };
-      const group = new CommitGroup(this.#calls.parts.clock, this.#atomic, runMs);
+    const turn = this.#turn;
+    const guests = turn?.mayShare ? this.#contenders.guestsAt(draft.updated.map(idOf)) : [];
+    if (contender !== undefined && turn !== undefined && guests.length > 0) {
+      const { signal } = this.#open;
+      const host = { contender, draft, parts, signal, timeoutMs: this.#commitMs };
+      const group = new CommitGroup(this.#calls.parts.clock, this.#atomic, turn, runMs);
       const commit = await this.#calls.attend(group.start(host, guests));
       if (commit !== undefined) return this.#outcomeOf(commit, host);
     }
@@ -381,8 +397,16 @@ class TransactionCall<Records extends Sized> {
     this.#unlock = await KeyLock.takeAll(keys, options);
   }
 
-  #contended(conflict: ProglogError): ProglogError {
-    return contendedError(conflict, { timeoutMs: this.#timeoutMs, runs: this.#runs });
+  /** A key stays locked while its commit is refused, so the refusal is then the real cause. */
+  #conflictError(conflict: ProglogError): ProglogError {
+    const timeoutMs = this.#timeoutMs;
+    const cause = this.#atomic.lastError;
+    if (cause === undefined) return contendedError(conflict, { timeoutMs, runs: this.#runs });
+    const detail = withCause(cause, `The transaction wasn't committed in ${timeoutMs} ms.`);
+    const { code = "unavailable", fields = {} } = cause.outcome === "not_applied" ? cause : {};
+    const options = { outcome: "not_applied", retryable: true, cause, fields } as const;
+    const error = new ProglogError(code, detail, options);
+    return errorIn(error, { ...this.#draft?.context });
   }
 
   async #wait<T>(step: Promise<T>): Promise<T> {
@@ -391,10 +415,12 @@ class TransactionCall<Records extends Sized> {
 
   #lateError(): ProglogError {
     const isStuck = this.#calls.parts.clock.now() >= this.#stuckAtMs;
-    if (this.#conflict !== undefined && !isStuck) return this.#contended(this.#conflict);
+    if (this.#conflict !== undefined && !isStuck) return this.#conflictError(this.#conflict);
+    const { lastError } = this.#calls.parts.transport;
     const late = `The transaction wasn't ready to commit in ${this.#timeoutMs} ms.`;
-    const why = "The cluster didn't answer, or the function or an earlier call took too long.";
-    const error = new ProglogError("unavailable", this.#calls.withLastError(`${late} ${why}`));
+    const guess = "The cluster didn't answer, or the function or an earlier call took too long.";
+    const detail = lastError === undefined ? `${late} ${guess}` : withCause(lastError, late);
+    const error = new ProglogError("unavailable", detail);
     return errorIn(error, { ...this.#draft?.context });
   }
 }

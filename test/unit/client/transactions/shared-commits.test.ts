@@ -332,3 +332,52 @@ test("a commit isn't tried again once all its members are aborted", async () => 
   await cluster.advance(5000);
   expect(await textsOf(log)).toEqual(range(2));
 });
+
+test("two events of one key don't use up the warning of a lost update", async () => {
+  const { client, counters, count } = await start();
+  const warn = vi.spyOn(console, "warn").mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  await client.transaction(async (tx) => {
+    await Promise.all([tx.read(counters, "order"), tx.read(counters, "order")]);
+    for (const event of [1, 2]) tx.produce(counters, event, { key: "order" });
+  });
+  warn.mockClear();
+  await client.transaction(async (tx) => Promise.all([count(tx), count(tx)]));
+  expect(warn).toHaveBeenCalledOnce();
+});
+
+test("callers whose functions wait are rarely invited", async () => {
+  const { cluster, client } = await simulated();
+  const log = client.log<number>("a", { create: { keys: true }, json: true });
+  await log.produce(0, { key });
+  let runCount = 0;
+  const fn = async (tx: Transaction) => {
+    runCount += 1;
+    const last = await tx.last(log, key);
+    await cluster.clock.sleep(20);
+    tx.produce(log, (last?.data ?? 0) + 1, { key });
+  };
+  const caller = async () => {
+    for (const _ of range(30)) await client.transaction(fn);
+  };
+  await Promise.all(range(3).map(caller));
+  // Without sharing, each call has a run with a conflict, and one in its turn.
+  expect(runCount).toBeLessThan(2.3 * 90);
+});
+
+test("on a full disk, orders for one key are not applied, and their errors say why", async () => {
+  const { cluster, client } = await simulated();
+  const log = client.log<number>("a", { create: { keys: true }, json: true });
+  await log.produce(0, { key });
+  for (const node of cluster.nodes) node.fillDisk();
+  await cluster.advance(3000);
+  const fn = async (tx: Transaction) => tx.produce(log, (await tx.last(log, key))!.data, { key });
+  const orders: Promise<unknown>[] = [];
+  for (const _ of range(40)) {
+    orders.push(client.transaction(fn, { timeoutMs: 5000 }).catch((error: unknown) => error));
+    await cluster.advance(200);
+  }
+  const refused = { outcome: "not_applied", retryable: true, message: /^[^.]*disk/ };
+  const expected = { ...refused, message: expect.stringMatching(refused.message) };
+  expect(await Promise.all(orders)).toMatchObject(orders.map(() => expected));
+});
