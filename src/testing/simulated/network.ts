@@ -355,7 +355,7 @@ export class SimulatedNetwork {
           );
         });
       };
-      this.#travel(caller.host, host, () => {
+      const arrive = (): void => {
         const target = this.#endpoints.get(host);
         if (target === undefined) {
           const error = new ProglogError("unavailable", `Nothing answers at ${host}.`);
@@ -370,7 +370,8 @@ export class SimulatedNetwork {
             else resolve(outcome.value);
           });
         });
-      });
+      };
+      this.#travel(caller.host, host, arrive, process.busyMs);
     });
   }
 
@@ -406,10 +407,10 @@ export class SimulatedNetwork {
   }
 
   /** Delivers a request or an answer. If the network loses it, `arrive` never runs. */
-  #travel(from: string, to: string, arrive: () => void): void {
+  #travel(from: string, to: string, arrive: () => void, waitMs = 0): void {
     const link = this.#link(from, to);
     if (from !== to && (link.isCut || this.random.chance(this.faults.lossRate))) return;
-    this.simulation.schedule(this.#delayMs(link), arrive);
+    this.simulation.schedule(waitMs + this.#delayMs(link), arrive);
   }
 }
 

@@ -1,7 +1,7 @@
 /**
  * A process in virtual time. The code that runs in the process uses this object as its clock. The
- * clock can run fast or slow. The process can be paused, and it can end. While it is paused, its
- * events are held back. After the process has ended, its events never run.
+ * clock can run fast or slow. The process can be paused or busy, and it can end. While it is paused
+ * or busy, its events are held back. After the process has ended, its events never run.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import type { EventOwner, SimulatedEvent, Simulation } from "../simulation.js";
@@ -22,6 +22,8 @@ export class SimulatedProcess implements Clock, EventOwner {
   #wallStepMs: number;
   #isGone = false;
   #isPaused = false;
+  /** Until when its code keeps the processor busy, in the simulation's time. */
+  #busyUntilMs = -Infinity;
   #withheld: SimulatedEvent[] = [];
   readonly #atEnd = new Set<() => void>();
 
@@ -40,7 +42,12 @@ export class SimulatedProcess implements Clock, EventOwner {
   }
 
   get isPaused(): boolean {
-    return this.#isPaused;
+    return this.#isPaused || this.busyMs > 0;
+  }
+
+  /** How far the running code is ahead of the simulation, because it has spent processor time. */
+  get busyMs(): number {
+    return Math.max(0, this.#busyUntilMs - this.#simulation.nowMs);
   }
 
   /** The speed of the monotonic clock. 1 is normal. */
@@ -49,7 +56,7 @@ export class SimulatedProcess implements Clock, EventOwner {
   }
 
   now(): number {
-    return this.#localMs + (this.#simulation.nowMs - this.#anchorMs) * this.#rate;
+    return this.#localMs + (this.#simulation.nowMs + this.busyMs - this.#anchorMs) * this.#rate;
   }
 
   wallNow(): number {
@@ -57,7 +64,8 @@ export class SimulatedProcess implements Clock, EventOwner {
   }
 
   setTimer(delayMs: number, fire: () => void): Timer {
-    return timerOf(this.#simulation.schedule(Math.max(0, delayMs) / this.#rate, fire, this));
+    const dueMs = this.busyMs + Math.max(0, delayMs) / this.#rate;
+    return timerOf(this.#simulation.schedule(dueMs, fire, this));
   }
 
   setRoutineTimer(delayMs: number, fire: () => void): Timer {
@@ -87,6 +95,18 @@ export class SimulatedProcess implements Clock, EventOwner {
   /** Runs all events that have become due in the meantime, in order. */
   resume(): void {
     this.#isPaused = false;
+    this.#release();
+  }
+
+  /** Spends processor time. The clock moves on at once, and later calls leave that much later. */
+  compute(ms: number): void {
+    const busyMs = this.busyMs + ms;
+    this.#busyUntilMs = this.#simulation.nowMs + busyMs;
+    this.#simulation.schedule(busyMs, () => this.#release());
+  }
+
+  #release(): void {
+    if (this.isPaused) return;
     for (const event of this.#withheld.splice(0)) this.#simulation.release(event);
   }
 

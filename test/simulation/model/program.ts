@@ -115,6 +115,11 @@ export class Program {
     this.#process.end();
   }
 
+  /** Spends processor time, during which the process does nothing else. */
+  compute(ms: number): void {
+    this.#process.compute(ms);
+  }
+
   /** Lets the process stand still until `thaw`. */
   freeze(): void {
     this.#process.pause();

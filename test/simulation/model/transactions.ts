@@ -17,6 +17,7 @@ import { mayActAt } from "./call.js";
 import type { Call } from "./call.js";
 import type { Feature, Scene } from "./feature.js";
 import type { Program } from "./program.js";
+import { checkQuickerWriter } from "./quicker-writer.js";
 
 const logNames = ["a", "b"];
 
@@ -90,7 +91,11 @@ export function transactions(scene: Scene, keys: readonly string[]): Feature {
       burst: { weight: 30, isEssential: true, run: burst },
       append: { weight: 10, run: append },
     },
-    finish: async (program) => ((await transact(program)) ? undefined : "a transaction"),
+    async finish(program) {
+      if (!(await transact(program))) return "a transaction";
+      if (scene.world.plan.nodeCount === 1) await checkQuickerWriter(scene, program);
+      return undefined;
+    },
     judge: () => sent.forEach((one) => judge(scene, one)),
   };
 }
@@ -113,6 +118,7 @@ function begin(scene: Scene, program: Program, { name, places, hot, countRun }: 
   const lastKind = random.pick(["write", "write", "read", "throw"]);
   const [reads, targets, usesOffsets] = [some(), some(), random.chance(0.15)];
   const wholeRate = hot ? random.pick([0, 0, 0, 1]) : 0.3;
+  const computeMs = random.pick([0, 0, 0.2, 2]);
   const runs: Run[] = [];
   const shown: Sent["shown"] = new Map();
   const fn = async (tx: Transaction): Promise<Run> => {
@@ -136,6 +142,7 @@ function begin(scene: Scene, program: Program, { name, places, hot, countRun }: 
     const later: Promise<void>[] = [];
     if (random.chance(0.5)) await Promise.all(reads.map(read));
     else for (const place of reads) await read(place);
+    program.compute(computeMs);
     for (const [nth, { log, key }] of writes.entries()) {
       const value = `${name}.${ordinal}.${nth}`;
       tx.produce(client.log(log), value, { key });

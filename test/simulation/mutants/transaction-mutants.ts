@@ -90,4 +90,12 @@ export const transactionMutants: readonly Mutant[] = [
     find: "next.set(log, offset + count);",
     replace: "",
   },
+  {
+    name: "groups-ignore-their-budget",
+    rule: "R-L19",
+    why: "a service starves beside a quicker writer",
+    file: "src/client/core/transactions/sharing-budget.ts",
+    find: "this.#savedMs >= 0 && ",
+    replace: "",
+  },
 ];
