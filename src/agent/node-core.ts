@@ -496,6 +496,7 @@ export class NodeCore {
       self,
       history: this.history,
       clusterId: () => this.clusterId,
+      recoveredFrom: () => this.#membership.recoveredFrom,
       hearForming: (request) => this.#membership.hearForming(request),
       electionTimeoutMs: options.electionTimeoutMs,
       catchUp: this.catchUp,

@@ -54,6 +54,8 @@ const startupGraceMs = 10_000;
 export interface Joined {
   readonly clusterId: string;
   readonly members: readonly Member[];
+  /** The clusters that it replaces. */
+  readonly recoveredFrom?: readonly string[];
 }
 
 /**

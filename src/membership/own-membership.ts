@@ -89,7 +89,8 @@ export class OwnMembership {
   readonly #formation: Formation | undefined;
   /** Ends the search for a cluster to join, and for new nodes to form one with. */
   readonly #searching = new AbortController();
-  #introduced: readonly Member[] = [];
+  /** The latest answer to a request for membership. */
+  #joined: Joined | undefined;
   /**
    * Aborts when the node starts to leave. From then on, the node doesn't ask for membership, and
    * doesn't treat its removal as an error.
@@ -125,7 +126,12 @@ export class OwnMembership {
    */
   get members(): readonly Member[] {
     const { voters, learners } = this.#parts.replica.status().configuration;
-    return voters.length === 0 ? this.#introduced : [...voters, ...learners];
+    return voters.length === 0 ? (this.#joined?.members ?? []) : [...voters, ...learners];
+  }
+
+  /** The clusters that this node's cluster replaces. A node knows them before it has any state. */
+  get recoveredFrom(): readonly string[] | undefined {
+    return this.#parts.replica.state.restored?.recoveredFrom ?? this.#joined?.recoveredFrom;
   }
 
   /** The members without this node. */
@@ -313,7 +319,7 @@ export class OwnMembership {
       },
       signal,
     });
-    this.#introduced = joined.members;
+    this.#joined = joined;
     this.#reportedAddresses.clear();
     return joined;
   }

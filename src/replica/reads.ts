@@ -122,3 +122,8 @@ export function cannotConfirm(): ProglogError {
     { retryAfterMs: 1000 },
   );
 }
+
+export function stillCopying(): ProglogError {
+  const detail = "This node has just joined, and is still copying the records. Ask another node.";
+  return new ProglogError("cannot-confirm", detail, { retryAfterMs: 1000 });
+}

@@ -29,7 +29,7 @@ import { KeyIndexes } from "./indexes/key-indexes.js";
 import { ReplicaLoop } from "./loop.js";
 import type { ReplicaParts } from "./loop.js";
 import type { AppendDone } from "./proposals.js";
-import { cannotConfirm } from "./reads.js";
+import { cannotConfirm, stillCopying } from "./reads.js";
 import { outvoted, refusalError, stopping } from "./refusals.js";
 import { answerSegment } from "./repair/segment-exchange.js";
 import type { SegmentAnswer, SegmentRequest } from "./repair/segment-exchange.js";
@@ -254,6 +254,16 @@ export class Replica {
     return this.#loop.applier.machine.appliedIndex;
   }
 
+  /**
+   * True if this node has no state yet, and is taking long to get it: usually a new member that
+   * copies a large snapshot. Calls then shouldn't wait for it. A short copy is waited for.
+   */
+  get isCopying(): boolean {
+    if (this.appliedIndex > 0 || this.#loop.raft.leaderId === null) return false;
+    const { electionTicks, tickMs } = this.#parts.options;
+    return this.lag.waitMs > electionTicks * tickMs;
+  }
+
   get term(): number {
     return this.#loop.raft.term;
   }
@@ -430,6 +440,7 @@ export class Replica {
    */
   confirm(): Promise<void> {
     if (this.#loop.isStopped) return Promise.reject(cannotConfirm());
+    if (this.isCopying) return Promise.reject(stillCopying());
     return this.#loop.reads.wait(() => {
       this.#parts.clock.defer(() => {
         const readId = this.#loop.reads.take();

@@ -127,13 +127,15 @@ export function addClusterService(
       };
     }),
     join: gate.unary(async (request: JoinRequest): Promise<JoinResponse> => {
-      const { clusterId, members } = await cluster.join({
+      const receipt = await cluster.join({
         clusterId: request.clusterId === "" ? null : request.clusterId,
         member: memberFromWire(request.member),
         wasMember: request.wasMember,
       });
+      const { clusterId, members } = receipt;
+      const recoveredFrom = [...(receipt.recoveredFrom ?? [])];
       const standbyIds = members.filter((one) => one.isStandby === true).map(({ id }) => id);
-      return { clusterId, members: members.map(memberToWire), standbyIds };
+      return { clusterId, members: members.map(memberToWire), standbyIds, recoveredFrom };
     }),
   });
 }

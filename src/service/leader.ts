@@ -8,11 +8,13 @@ import type { LeaderHint } from "../common/errors.js";
 import { refusalError } from "../replica/refusals.js";
 import type { Replica } from "../replica/replica.js";
 
-/** The leader's addresses; undefined if there is no leader, or if it isn't a known member. */
+/** The leader's addresses; undefined if there is no leader, or if they aren't known. */
 export function leaderHint(replica: Replica): LeaderHint | undefined {
   const { leaderId, configuration } = replica.status();
   const members = [...configuration.voters, ...configuration.learners];
-  const member = members.find((candidate) => candidate.id === leaderId);
+  if (leaderId === null) return undefined;
+  // A node that is far behind may not have the configuration that lists its leader.
+  const member = members.find(({ id }) => id === leaderId) ?? replica.addresses.heard(leaderId);
   if (member === undefined) return undefined;
   const { id, name, rpcAddr, httpAddr } = replica.addresses.current(member);
   return { id, name, rpcAddr, httpAddr };

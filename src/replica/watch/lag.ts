@@ -48,6 +48,12 @@ export class Lag {
     return Math.max(0, this.#committedIndex - this.#appliedIndex());
   }
 
+  /** How long this node has been waiting for an entry that it knows to be committed. */
+  get waitMs(): number {
+    this.#look();
+    return this.#mark === undefined ? 0 : this.#clock.now() - this.#mark.atMs;
+  }
+
   /** Infinity until this node has caught up for the first time. */
   get ms(): number {
     this.#look();

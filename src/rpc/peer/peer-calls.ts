@@ -179,7 +179,12 @@ export class GrpcPeerCalls implements PeerCalls {
       ...memberFromWire(wire),
       ...(answer.standbyIds.includes(wire.id) && { isStandby: true as const }),
     }));
-    return { clusterId: answer.clusterId, members };
+    const { recoveredFrom } = answer;
+    return {
+      clusterId: answer.clusterId,
+      members,
+      ...(recoveredFrom.length > 0 && { recoveredFrom }),
+    };
   }
 
   async call<N extends Name>(

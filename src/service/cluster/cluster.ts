@@ -52,6 +52,7 @@ export interface ClusterParts {
   /** This node, with the addresses that it advertises. */
   readonly self: NodeInfo;
   readonly clusterId: () => string | null;
+  readonly recoveredFrom: () => readonly string[] | undefined;
   /** Answers another new node. Returns undefined unless this node may still form a cluster. */
   readonly hearForming: (request: FormRequest) => Promise<FormAnswer> | undefined;
   /** The minimum election timeout. A shorter silence is no sign of a failure. */
@@ -79,7 +80,7 @@ export class Cluster implements ClusterService, ClusterChanges {
     const { replica, clock, peers } = parts;
     this.#departures = new Departures(clock);
     this.#leaderStatus = new LeaderStatus(peers, clock);
-    this.formerMembers = new FormerMembers(clock, () => replica.state.restored?.recoveredFrom);
+    this.formerMembers = new FormerMembers(clock, parts.recoveredFrom);
     this.#explainer = new Explainer({
       replica,
       clock,
@@ -147,12 +148,17 @@ export class Cluster implements ClusterService, ClusterChanges {
   }
 
   get #recovery(): Pick<ClusterStatus, "recoveredFrom"> {
-    const recoveredFrom = this.#parts.replica.state.restored?.recoveredFrom;
+    const recoveredFrom = this.#parts.recoveredFrom();
     return recoveredFrom === undefined ? {} : { recoveredFrom };
   }
 
   #members(): MemberStatus[] {
-    const { configuration } = this.#parts.replica.status();
+    const { replica, self } = this.#parts;
+    const { configuration } = replica.status();
+    // Before its first snapshot, a member knows only its leader. Clients find the leader here.
+    const leader = configuration.voters.length === 0 ? leaderHint(replica) : undefined;
+    if (leader !== undefined)
+      return [this.#memberStatus(leader, true), this.#memberStatus(self, false)];
     const voters = configuration.voters.map((member) => this.#memberStatus(member, true));
     const learners = configuration.learners.map((member) => this.#memberStatus(member, false));
     return [...voters, ...learners];
@@ -204,7 +210,8 @@ export class Cluster implements ClusterService, ClusterChanges {
     const { entriesLeft: behind, isDone: isCaughtUp, obstacle } = catchUp;
     const leader = leaderId === null ? "the leader is not known" : "known";
     const isTold = isCaughtUp || (leaderId !== null && behind > 0);
-    const lag = isTold ? `${String(behind)} entries behind` : "not known to have caught up";
+    const known = replica.isCopying ? "copying the cluster's records" : `${behind} entries behind`;
+    const lag = isTold ? known : "not known to have caught up";
     const checks = [
       { name: "cluster", ok: clusterId() !== null, detail: clusterId() ?? "not joined yet" },
       { name: "leader", ok: leaderId !== null, detail: leader },
@@ -262,7 +269,8 @@ export class Cluster implements ClusterService, ClusterChanges {
       if (this.#find(request.member.id) === undefined) throw membersChanging();
     }
     const { configuration } = this.#parts.replica.status();
-    return { clusterId, members: [...configuration.voters, ...configuration.learners] };
+    const members = [...configuration.voters, ...configuration.learners];
+    return { clusterId, members, ...this.#recovery };
   }
 
   /**

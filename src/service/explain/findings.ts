@@ -88,6 +88,8 @@ export interface ExplainFacts extends DiskSpaceFacts {
   readonly bucket?: BucketView | undefined;
   /** The entries that this node must apply before it's ready. */
   readonly catchUpCount?: number;
+  /** True if it has none of the cluster's state yet. */
+  readonly isCopying?: boolean;
   /** Why it can't apply them. */
   readonly obstacle?: string | undefined;
   /** Only meaningful on the leader. */
@@ -231,7 +233,8 @@ function explainSelf(facts: ExplainFacts): Finding[] {
   return [...findings, ...explainCatchUp(facts)];
 }
 
-function explainCatchUp({ status, obstacle, catchUpCount = 0 }: ExplainFacts): Finding[] {
+function explainCatchUp(facts: ExplainFacts): Finding[] {
+  const { status, obstacle, catchUpCount = 0 } = facts;
   const { node: member } = status;
   if (obstacle !== undefined) {
     const detail = `${member.name} is stuck: ${obstacle}.`;
@@ -243,7 +246,10 @@ function explainCatchUp({ status, obstacle, catchUpCount = 0 }: ExplainFacts): F
   const behind = Math.max(catchUpCount, status.commitIndex - status.appliedIndex);
   if (catchUpCount === 0 && behind < behindCountMax) return [];
   const left = counted(behind, "committed entry", "committed entries");
-  const detail = `${member.name} has ${left} left to apply.`;
+  const detail =
+    facts.isCopying === true
+      ? `${member.name} is still copying the records. It passes on writes, but serves no reads.`
+      : `${member.name} has ${left} left to apply.`;
   const action = "Wait: it is catching up.";
   return [{ code: "catching-up", severity: "info", member, detail, action }];
 }

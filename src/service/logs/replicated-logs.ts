@@ -31,7 +31,7 @@ import type {
   LogsService,
   PutLog,
 } from "../api.js";
-import { confirmLead, holdingPermit, noLeaderError, notApplied } from "../leader.js";
+import { confirmLead, holdingPermit, leaderHint, noLeaderError, notApplied } from "../leader.js";
 import { AtomicAppends } from "../records/atomic-appends.js";
 import { KeyGuard } from "../records/key-guard.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
@@ -172,14 +172,25 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const known = this.describe(name);
     if (known !== undefined && known.id === (id ?? known.id)) return known;
     checkName(name);
-    await this.confirm();
-    const found = this.describe(name);
+    const found = await this.#describeCurrent(name);
     if (found === undefined) throw unknownLog(`There is no log ${JSON.stringify(name)}.`);
     if (found.id === (id ?? found.id)) return found;
     throw unknownLog(
       `The log ${JSON.stringify(name)} has the id ${String(found.id)} now, so it isn't the log ` +
         "that the request expects.",
     );
+  }
+
+  /** A node without any state asks the leader, because it needs the log's id to relay an append. */
+  async #describeCurrent(name: string): Promise<LogDescription | undefined> {
+    const { replica, peers } = this.#parts;
+    const leader = replica.isCopying ? leaderHint(replica) : undefined;
+    if (leader !== undefined) {
+      const request = { log: name, confirm: true } as const;
+      return peers.call(leader.rpcAddr, "findLog", request, { isForwarded: true });
+    }
+    await this.confirm();
+    return this.describe(name);
   }
 
   async put(name: string, settings: LogSettings, ifNew = false): Promise<PutLog> {

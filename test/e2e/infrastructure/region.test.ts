@@ -1,5 +1,6 @@
 /** Follows docs/operate/disaster-recovery.md, while a producer, a worker and a consumer run. */
 import { execFile } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -7,6 +8,7 @@ import { promisify } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
+import { HttpClient } from "../../../src/client/http.js";
 import { Client } from "../../../src/index.js";
 import { NodeProcess, TestCluster } from "../../support/cluster/harness.js";
 import { longLink } from "../../support/cluster/long-link.js";
@@ -194,3 +196,87 @@ test.each(["standby", "backup"])(
       .toEqual(expect.arrayContaining(since));
   },
 );
+
+/** Appends until the test ends. */
+function startHttpProducer(servers: string[]): string[] {
+  const client = new HttpClient({ servers, onWarning: () => undefined });
+  const log = client.log("orders");
+  const acknowledged: string[] = [];
+  const stop = new AbortController();
+  const running = (async () => {
+    for (let nth = 0; !stop.signal.aborted; nth += 1) {
+      await log.produce(`http ${nth}`, { signal: stop.signal }).then(
+        () => acknowledged.push(`http ${nth}`),
+        () => undefined,
+      );
+      await sleep(100);
+    }
+  })();
+  onTestFinished(async () => {
+    stop.abort();
+    await running;
+    await client.close();
+  });
+  return acknowledged;
+}
+
+test("programs use the new cluster while its members copy, even if the old region returns", async () => {
+  const { cluster, node, addresses, start, run } = await twoRegions();
+  const urls = Array.from("abcyz", (name) => `http://${node(name).httpAddr}`);
+  start("abc", "abc");
+  const old = await cluster.untilVoters(3);
+  const { client, log, acknowledged, untilWorking } = await startPrograms(addresses("abcyz"));
+  const overHttp = startHttpProducer(urls);
+  const untilBothWork = async (count: number) => {
+    const wanted = overHttp.length + count;
+    await untilWorking(count);
+    await expect.poll(() => overHttp.length, { timeout: 60_000 }).toBeGreaterThan(wanted);
+  };
+  const history = client.log("history", { create: true });
+  for (let nth = 0; nth < 40; nth += 1) await history.produce(randomBytes(500_000));
+  await untilBothWork(3);
+  await run("proglog backup monday.backup --all --server a:8400");
+  await Promise.all(Array.from("abc", async (name) => node(name).kill9()));
+  await run(commandWith("monday.backup"));
+  const failoverAt = { grpc: acknowledged.length, http: overHttp.length };
+
+  const shape = { roundTripMs: 1, bytesPerSecond: 50_000 };
+  const link = await longLink(node("x").rpcAddr, shape);
+  onTestFinished(link.close);
+  start("x", "xyz", ["--advertise-rpc-addr", link.address]);
+  start("yz", "xyz");
+  await untilBothWork(3);
+
+  const ask = async (path: string) => (await fetch(`http://${node("y").httpAddr}${path}`)).json();
+  await expect
+    .poll(async () => ask("/readyz?verbose"), { timeout: 30_000 })
+    .toMatchObject({
+      ready: false,
+      recoveredFrom: [old.clusterId],
+      checks: [{ ok: true }, { ok: true }, { detail: "copying the cluster's records" }],
+    });
+  expect(await ask("/Data?offset=0")).toMatchObject({ detail: expect.stringMatching(/copying/) });
+  const { findings } = await client.cluster.explain();
+  expect(findings.filter(({ severity }) => severity !== "info")).toEqual([]);
+  expect(findings.map(({ detail }) => detail).join()).toContain("y is still copying the records");
+
+  start("abc", "abc");
+  await until("the old leader", async () => (await node("a").status()).leader ?? undefined);
+  const onWarning = () => undefined;
+  // With all three old nodes, a client would wait only briefly for the answers of y and z.
+  const late = [
+    new Client({ servers: addresses("bcyz"), onWarning }),
+    new HttpClient({ servers: urls.slice(1), onWarning }),
+  ];
+  for (const one of late) {
+    onTestFinished(async () => one.close());
+    await expect(one.produce("late", { timeoutMs: 3000 })).rejects.toThrow("both have a leader");
+  }
+  await untilBothWork(30);
+  expect(await ask("/readyz")).toMatchObject({ ready: false });
+
+  const since = [...acknowledged.slice(failoverAt.grpc), ...overHttp.slice(failoverAt.http)];
+  const texts: string[] = [];
+  for await (const record of log.consume()) texts.push(record.text());
+  expect(texts.filter((text) => since.includes(text)).sort()).toEqual(since.sort());
+}, 400_000);

@@ -200,6 +200,8 @@ export interface JoinResponse {
   members: Member[];
   /** The members that were demoted on purpose. The new node copies from them last. */
   standbyIds: string[];
+  /** The clusters that this one replaces. The new node tells clients until it has its own copy. */
+  recoveredFrom: string[];
 }
 
 export interface AddMemberRequest {
@@ -1701,7 +1703,7 @@ export const JoinRequest: MessageFns<JoinRequest> = {
 };
 
 function createBaseJoinResponse(): JoinResponse {
-  return { clusterId: "", members: [], standbyIds: [] };
+  return { clusterId: "", members: [], standbyIds: [], recoveredFrom: [] };
 }
 
 export const JoinResponse: MessageFns<JoinResponse> = {
@@ -1714,6 +1716,9 @@ export const JoinResponse: MessageFns<JoinResponse> = {
     }
     for (const v of message.standbyIds) {
       writer.uint32(26).string(v!);
+    }
+    for (const v of message.recoveredFrom) {
+      writer.uint32(34).string(v!);
     }
     return writer;
   },
@@ -1753,6 +1758,14 @@ export const JoinResponse: MessageFns<JoinResponse> = {
             }
 
             message.standbyIds.push(reader.string());
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.recoveredFrom.push(reader.string());
             continue;
           }
         }
