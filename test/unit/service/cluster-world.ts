@@ -44,6 +44,7 @@ export function clusterOn(
   return new Cluster({
     hearForming: () => undefined,
     history: new MembershipHistory(0),
+    recoveredFrom: () => undefined,
     ...context,
     replica,
     clock,
