@@ -6,6 +6,7 @@
  */
 import { StartError } from "../start-error.js";
 import { refuseConflicts } from "./conflicts.js";
+import type { Shortage } from "./space.js";
 import { hasCluster } from "./volume.js";
 import type { HeldSlot, Slot, Volume } from "./volume.js";
 
@@ -13,10 +14,20 @@ import type { HeldSlot, Slot, Volume } from "./volume.js";
  * Locks a free slot, or a new one if all are in use.
  *
  * @param former Names of slots whose nodes the cluster has removed.
+ * @param shortage Given if the disk is too small for all slots. Then the largest slots come first,
+ *   because the others may never get their copies, and couldn't serve reads.
  * @throws StartError, DiskError
  */
-export async function claim(volume: Volume, former: ReadonlySet<string>): Promise<HeldSlot> {
+export async function claim(
+  volume: Volume,
+  former: ReadonlySet<string>,
+  shortage?: Shortage,
+): Promise<HeldSlot> {
   const tried = new Set(former);
+  const rank = (slot: Slot): number => {
+    const bytes = hasCluster(slot) ? shortage?.bytesBySlot.get(slot.name) : undefined;
+    return bytes === undefined ? usualRank(slot) : -bytes;
+  };
   for (;;) {
     const slots = await volume.slots();
     refuseConflicts(slots);
@@ -43,7 +54,7 @@ function refuseMisplaced(slots: readonly Slot[]): void {
 }
 
 /** A damaged slot comes last, but before a new one: the node's start then reports the damage. */
-function rank(slot: Slot): number {
+function usualRank(slot: Slot): number {
   if (slot.identity === undefined) return slot.fault === undefined ? 3 : 4;
   if (!hasCluster(slot)) return 2;
   return slot.identity.hasLeft ? 1 : 0;

@@ -5,6 +5,7 @@
  *   guests. With them, the cluster has its quorum again, and removes them as it removes any member
  *   that leaves. Nothing is recovered by force.
  * - If the cluster has removed its node, the process starts one in another slot.
+ * - If the disk has no space for a new node, the process waits without a slot (space.ts).
  * - It deletes the slots of former members.
  *
  * Invariant: a node's slot is deleted only under its lock, and only after the leader has answered
@@ -20,6 +21,8 @@ import type { Explanation, Finding } from "../../service/explain/types.js";
 import type { RunningNode } from "../running-node.js";
 import { claim } from "./claim.js";
 import { refuseConflicts } from "./conflicts.js";
+import { shortageIn } from "./space.js";
+import type { Shortage, SlotSizes } from "./space.js";
 import { hasCluster } from "./volume.js";
 import type { HeldSlot, Slot, Volume } from "./volume.js";
 
@@ -29,6 +32,11 @@ const timeoutsPerLook = 4;
 const rescueAfterLooks = 4;
 /** A replica that is being recreated gets this long to take its slot again, with its log. */
 const deleteAfterLooks = 13;
+/** The longest pause of a process that waits for space, in election timeouts. */
+const spacePauseTimeoutsMax = 32;
+const spaceAdvice =
+  "This replica waits, because its copy of the data would fill the disk. Free some space, or run " +
+  "fewer replicas.";
 
 export interface SlotNode extends Pick<RunningNode, "id" | "rpcAddr" | "status" | "close"> {
   readonly failed: Promise<Error>;
@@ -50,6 +58,7 @@ export interface SlotAssignment {
 
 export interface SlotHostParts<Node extends SlotNode> {
   readonly volume: Volume;
+  readonly sizes: SlotSizes;
   readonly startNode: (assignment: SlotAssignment) => Promise<Node>;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -71,6 +80,7 @@ export class SlotHost<Node extends SlotNode> {
   /** For each slot without a member, the number of looks that have found it so. */
   #unused = new Map<string, number>();
   #leaderlessLooks = 0;
+  #isWaitingForSpace = false;
   #lastProblem = "";
   #reportStart: () => void = () => undefined;
   #reportFailure: (error: Error) => void = () => undefined;
@@ -112,9 +122,9 @@ export class SlotHost<Node extends SlotNode> {
   }
 
   async #runOwn(): Promise<void> {
-    const { volume, logger } = this.#parts;
+    const { logger } = this.#parts;
     while (!this.#stopping.signal.aborted) {
-      const slot = await claim(volume, this.#former);
+      const slot = await this.#claimWithSpace();
       logger.info({ slot: slot.name }, "slot-claimed");
       try {
         await this.#run(slot);
@@ -124,6 +134,39 @@ export class SlotHost<Node extends SlotNode> {
         logger.warn({ slot: slot.name }, "slot-abandoned");
       }
     }
+  }
+
+  /** Claims a slot. Waits as long as that would be a new one that doesn't fit on the disk. */
+  async #claimWithSpace(): Promise<HeldSlot> {
+    const { volume, sizes, clock, logger, electionTimeoutMs } = this.#parts;
+    for (let tries = 1; ; tries += 1) {
+      const hasChoice = (await volume.slots()).filter(hasCluster).length > 1;
+      const before = hasChoice ? await shortageIn(volume, sizes) : undefined;
+      const slot = await claim(volume, this.#former, before);
+      const shortage = await this.#deleteUnlessItFits(slot).catch(async (error: unknown) => {
+        await slot.release();
+        throw error;
+      });
+      this.#isWaitingForSpace = shortage !== undefined;
+      if (shortage === undefined) return slot;
+      await slot.release();
+      const { neededBytes, freeBytes } = shortage;
+      // Not at once: replicas that start together count each other's slots, although some may fit.
+      if (tries === 3)
+        logger.warn({ neededBytes, freeBytes, reason: spaceAdvice }, "slot-lacks-space");
+      const pauseMsMax = Math.min(2 ** tries, spacePauseTimeoutsMax) * electionTimeoutMs;
+      await sleep(clock, Math.ceil(volume.random.next() * pauseMsMax), this.#stopping.signal);
+    }
+  }
+
+  /** Deletes a slot that no node has used yet, if a new member of the cluster wouldn't fit. */
+  async #deleteUnlessItFits(slot: HeldSlot): Promise<Shortage | undefined> {
+    const { volume, sizes } = this.#parts;
+    const isNew = slot.identity === undefined && slot.fault === undefined;
+    if (!isNew || !(await volume.slots()).some(hasCluster)) return undefined;
+    const shortage = await shortageIn(volume, sizes);
+    if (shortage !== undefined) await volume.delete(slot);
+    return shortage;
   }
 
   /** Runs a node until it's stopped, and then releases its slot. @throws Why the node failed. */
@@ -162,6 +205,8 @@ export class SlotHost<Node extends SlotNode> {
   }
 
   async #look(slots: readonly Slot[]): Promise<void> {
+    // Its next try takes any free slot as its own. As a guest, that node would never leave.
+    if (this.#isWaitingForSpace) return;
     const node = this.#node;
     const status = await node?.status().catch(() => undefined);
     const members = new Set(status?.source === "leader" ? status.members.map(({ id }) => id) : []);

@@ -2,11 +2,13 @@
  * Starts the node of `proglog-node --slots-dir`. This file gives the other files of its folder the
  * real disk, clock and nodes.
  */
-import { statfs } from "node:fs/promises";
+import type { Dirent } from "node:fs";
+import { lstat, readdir, statfs } from "node:fs/promises";
 import { join, resolve } from "node:path";
 
 import { systemClock, systemRandom } from "../../common/system.js";
 import type { Logger } from "../../observability/logger.js";
+import { asideDirectory } from "../../storage/damage.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
 import { readIdentity } from "../../storage/identity.js";
@@ -58,6 +60,11 @@ export async function startInSlot(
     ];
     host = new SlotHost({
       volume,
+      sizes: {
+        bytesOf: async (slot) => bytesIn(join(directory, slot)),
+        raftLogFileBytes: options.raftLogFileBytes,
+        reserveBytes: options.diskFreeBytesMin,
+      },
       clock: systemClock,
       logger,
       electionTimeoutMs: options.electionTimeoutMs,
@@ -75,6 +82,18 @@ export async function startInSlot(
     await host?.close();
     throw explained(error, directory, resolve(options.dataDir));
   }
+}
+
+/** The size of a directory's files, without the damaged ones that a node has set aside. */
+async function bytesIn(directory: string): Promise<number> {
+  // Running nodes delete and rename files at any time, so those that have gone count as empty.
+  const entries = await readdir(directory, { withFileTypes: true }).catch(() => []);
+  const sizeOf = async (entry: Dirent): Promise<number> => {
+    const path = join(directory, entry.name);
+    if (entry.isDirectory()) return entry.name === asideDirectory ? 0 : bytesIn(path);
+    return (await lstat(path).catch(() => undefined))?.size ?? 0;
+  };
+  return (await Promise.all(entries.map(sizeOf))).reduce((sum, bytes) => sum + bytes, 0);
 }
 
 function optionsFor(

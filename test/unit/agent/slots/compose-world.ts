@@ -48,6 +48,8 @@ export class ComposeWorld {
   hostCount = 0;
   /** In seconds. 0 removes no dead members. */
   deadServerAfter = 0;
+  /** The free space below which nodes refuse appends, and which new slots must leave. */
+  reserveBytes = 128 * 1024;
 
   /** @param earlier A world whose volume this one starts with. */
   constructor(seed = 1, earlier?: ComposeWorld) {
@@ -97,6 +99,15 @@ export class ComposeWorld {
       return isSo() || nowMs > endMs;
     });
     expect(isSo(), `${what}. Events: ${this.events.join(", ")}`).toBe(true);
+  }
+
+  async bytesOf(path: string): Promise<number> {
+    const { disk } = this.shared;
+    const file = await disk.open(path).catch(() => undefined);
+    if (file !== undefined) return file.size().finally(async () => file.close());
+    const names = await disk.list(path).catch(() => []);
+    const all = await Promise.all(names.map(async (name) => this.bytesOf(`${path}/${name}`)));
+    return all.reduce((sum, bytes) => sum + bytes, 0);
   }
 
   get slotNames(): string[] {
@@ -170,6 +181,11 @@ export class Replica {
     const note = (_: object, event: string): void => void world.events.push(event);
     this.host = new SlotHost({
       volume: this.#volume,
+      sizes: {
+        ...sizes,
+        reserveBytes: world.reserveBytes,
+        bytesOf: async (slot) => world.bytesOf(slot),
+      },
       startNode: async (tenancy) => this.#start(tenancy),
       clock: this.#process,
       logger: { debug: () => undefined, info: note, warn: note, error: note },
@@ -233,6 +249,7 @@ export class Replica {
       options: {
         ...nodeOptions({ nodeName: name, deadServerAfter, ...addresses, ...timing }, name),
         ...sizes,
+        diskFreeBytesMin: world.reserveBytes,
         // Reads go to the disk, so that they find damage.
         tailCacheBytes: 0,
       },
