@@ -177,6 +177,35 @@ export async function newestStateOf(
   return undefined;
 }
 
+/**
+ * The newest intact base of a cluster, without listing its journal. Undefined if it has no base.
+ *
+ * @throws DamageError if all its bases are damaged.
+ */
+export async function newestBaseOf(
+  calls: BucketCalls,
+  clusterId: string,
+): Promise<{ readonly checkpoint: Checkpoint; readonly atMs: number } | undefined> {
+  const objects = new Map<string, ClusterObject>();
+  for await (const object of calls.objectsOf(clusterId, "bases/")) objects.set(object.name, object);
+  let damage: DamageError | undefined;
+  for (const end of [...objects.values()].toReversed()) {
+    const id = basePartOf(end.name);
+    if (id?.part !== "end") continue;
+    try {
+      const { partCount, atMs } = parseJson((await calls.contentsOf(end)).toString()) as BaseEnd;
+      const parts = partNamesOf(id, partCount).map(
+        (name) => objects.get(name) ?? objectOf(clusterId, name, 0),
+      );
+      return { checkpoint: (await readBase(calls, { end, parts })).checkpoint, atMs };
+    } catch (error) {
+      damage = asDamage(error);
+    }
+  }
+  if (damage !== undefined) throw damage;
+  return undefined;
+}
+
 export interface OpenBase {
   /** The reader, positioned at the bytes of the segments that have no object of their own. */
   readonly backup: BackupReader;
@@ -190,7 +219,10 @@ export async function openBase(calls: BucketCalls, base: Base): Promise<OpenBase
   throw new DamageError(base.end.key, 0, "the base and the journal have different histories");
 }
 
-async function readBase(calls: BucketCalls, { end, parts }: Base): Promise<OpenBase> {
+async function readBase(
+  calls: BucketCalls,
+  { end, parts }: Pick<Base, "end" | "parts">,
+): Promise<OpenBase> {
   async function* contents(): AsyncGenerator<Buffer, void, undefined> {
     for (const part of parts) yield await calls.contentsOf(part);
   }

@@ -22,7 +22,13 @@ import { replacing } from "../advance-counters.js";
 import { bootstrapCluster, bootstrapState, whileLocked } from "../bootstrap.js";
 import type { BootstrapParts, RestoredIds } from "../bootstrap.js";
 import type { RestoreSpace } from "../restore-space.js";
-import { catalogOf, chooseCluster, timeText, UnreachableTime } from "./backup-catalog.js";
+import {
+  catalogOf,
+  chooseCluster,
+  clustersIn,
+  timeText,
+  UnreachableTime,
+} from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { BucketCalls } from "./bucket-calls.js";
 import type { BucketCallsParts } from "./bucket-calls.js";
@@ -34,18 +40,37 @@ import { replaceWithHoles } from "./missing-files.js";
 import type { JournalSource, Reached, RestoreTarget } from "./replay-journal.js";
 import { restoreLogs } from "./restore-logs.js";
 import { copySegments, ownersOf } from "./segment-objects.js";
+import { successorsOf } from "./successors.js";
+import type { Successors } from "./successors.js";
 
 const damageRemedy = "to restore all other records, add --accept-damage";
 const wholeSegments = "which leaves out each whole segment, including its readable records";
 const evictedRemedy = `first try restore --local, which may get them back; ${damageRemedy}`;
+/** How long a failing call for another cluster's objects may delay a restore. */
+const othersPatienceMs = 5000;
 
-export interface BucketRestoreParts extends BootstrapParts, BucketCallsParts, RestoreTarget {
+/** What to restore. */
+export interface BucketSourceParts extends BucketCallsParts, RestoreTarget {
   /** May be missing if the bucket has only one cluster. */
   readonly clusterId?: string | undefined;
-  /** The segment size of the new cluster. Default: that of the original. */
-  readonly segmentBytes?: number | undefined;
   /** True to restore even if objects of segments are lost. */
   readonly acceptsDamage?: boolean | undefined;
+  /** Called before anything is written, so that the operator can still choose another cluster. */
+  readonly onSuccessors?: ((clusterId: string, successors: Successors) => void) | undefined;
+}
+
+/** The backup that a restore starts from. */
+export interface ChosenBackup extends Pick<Successors, "replacedBy"> {
+  readonly calls: BucketCalls;
+  readonly clusterId: string;
+  readonly catalog: Catalog;
+  /** The bases from which the target can be reached, best first. There is at least one. */
+  readonly usable: readonly Base[];
+}
+
+export interface BucketRestoreParts extends BootstrapParts, BucketSourceParts {
+  /** The segment size of the new cluster. Default: that of the original. */
+  readonly segmentBytes?: number | undefined;
   /** True to copy the objects of evicted segments without reading them. */
   readonly skipsCheck?: boolean | undefined;
   /** True to download evicted segments too. Nothing is written to any bucket then. */
@@ -54,7 +79,7 @@ export interface BucketRestoreParts extends BootstrapParts, BucketCallsParts, Re
   readonly target?: Bucket | undefined;
 }
 
-export interface RestoredFromBucket extends RestoredIds, Reached {
+export interface RestoredFromBucket extends RestoredIds, Reached, Pick<Successors, "replacedBy"> {
   readonly checkpoint: Checkpoint;
   readonly sourceClusterId: string;
   /** Why an older base was used. */
@@ -69,6 +94,26 @@ export interface RestoredFromBucket extends RestoredIds, Reached {
 }
 
 /**
+ * The first step of a restore, and all of a dry run. It only reads.
+ *
+ * @throws UsageError if the cluster isn't clear; UnreachableTime; DamageError; BucketError.
+ */
+export async function chooseBackup(parts: BucketSourceParts): Promise<ChosenBackup> {
+  const calls = callsTo(parts.bucket, parts);
+  const clusterId = await chooseCluster(calls, parts.clusterId);
+  const brief = { ...parts, patienceMs: othersPatienceMs, firstPatienceMs: undefined };
+  const others = (await clustersIn(calls)).filter((id) => id !== clusterId);
+  const successors = await successorsOf(new BucketCalls(brief), clusterId, others);
+  parts.onSuccessors?.(clusterId, successors);
+  const catalog = await catalogOf(calls, clusterId);
+  const usable = outsideForks(
+    catalog,
+    basesWithout(basesBefore(catalog, parts.untilMs ?? Infinity), parts),
+  );
+  return { calls, clusterId, catalog, usable, replacedBy: successors.replacedBy };
+}
+
+/**
  * Restores a cluster. If that fails, it removes what it has created.
  *
  * @throws UsageError if the directory can't be used, or the cluster isn't clear; UnreachableTime;
@@ -76,13 +121,7 @@ export interface RestoredFromBucket extends RestoredIds, Reached {
  */
 export async function restoreFromBucket(parts: BucketRestoreParts): Promise<RestoredFromBucket> {
   const { disk, random, skipsCheck = false, target = parts.bucket } = parts;
-  const calls = callsTo(parts.bucket, parts);
-  const clusterId = await chooseCluster(calls, parts.clusterId);
-  const catalog = await catalogOf(calls, clusterId);
-  const usable = outsideForks(
-    catalog,
-    basesWithout(basesBefore(catalog, parts.untilMs ?? Infinity), parts),
-  );
+  const { calls, clusterId, catalog, usable, replacedBy } = await chooseBackup(parts);
   const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
   const copies = { hasBegun: false };
   const write = async (space: RestoreSpace) => {
@@ -121,7 +160,7 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
     const checkpoint = parts.replacesSource === true ? replacing(copy, clusterId, state) : copy;
     const fork = catalog.forks.findLast(({ last }) => last < base.index);
     const holes = bad.map(({ ref }) => ref);
-    const found = { lost, holes, fork, foreignMarker };
+    const found = { lost, holes, fork, foreignMarker, replacedBy };
     return { ...replayed, ...found, checkpoint, sourceClusterId: clusterId };
   };
   try {
@@ -157,7 +196,7 @@ async function checkForeignMarker(
 }
 
 /** An object that the store withholds may be intact, so only the operator may skip it. */
-function callsTo(bucket: Bucket, parts: BucketRestoreParts): BucketCalls {
+function callsTo(bucket: Bucket, parts: BucketSourceParts): BucketCalls {
   const withheldAdvice =
     parts.acceptsDamage === true ? undefined : "To treat it as lost, add --accept-damage.";
   return new BucketCalls({ ...parts, bucket, withheldAdvice });
@@ -175,10 +214,7 @@ function outsideForks({ forks }: Catalog, bases: readonly Base[]): Base[] {
  *
  * @throws UnreachableTime if there are none.
  */
-function basesWithout(
-  bases: readonly Base[],
-  { beforeEntry = Infinity }: BucketRestoreParts,
-): Base[] {
+function basesWithout(bases: readonly Base[], { beforeEntry = Infinity }: RestoreTarget): Base[] {
   const usable = bases.filter(({ index }) => index < beforeEntry);
   if (usable.length > 0) return usable;
   const first = Math.min(...bases.map(({ index }) => index));

@@ -297,3 +297,54 @@ async function flipLast(place: Parameters<typeof openBucket>[0], prefix: string)
   bucket.close();
   return last;
 }
+
+test("restore names the cluster that has replaced the chosen one, even in a dry run", async (context) => {
+  skipWithout(context, "garage", whyNoS3Server);
+  const server = await S3Server.start();
+  onTestFinished(async () => server.close());
+  const place = [server.address("twice"), "--bucket-endpoint", server.endpoint];
+  const liveAndDie = async (restoredId?: string) => {
+    const cluster = new TestCluster();
+    onTestFinished(async () => cluster.close());
+    const flags = [...quick, ...server.flags("twice")];
+    const node = await cluster.prepare(flags, { launch: { env: s3Environment } });
+    if (restoredId !== undefined) {
+      const { code, err } = await proglog(
+        "restore",
+        ...place,
+        "--data-dir",
+        node.dataDir,
+        "--replace",
+      );
+      expect([code, err.includes("Warning")]).toEqual([0, false]);
+    }
+    node.start();
+    const { clusterId } = await cluster.untilVoters(1);
+    await clientOf([node]).produce("hello");
+    await untilUploaded(cluster);
+    await node.kill9();
+    return { id: String(clusterId), unused: join(cluster.directory, "unused") };
+  };
+  const first = await liveAndDie();
+  const { id, unused } = await liveAndDie(first.id);
+  const restore = async (...flags: string[]) =>
+    proglog("restore", ...place, "--data-dir", unused, ...flags);
+  const warning = expect.stringMatching(
+    `${first.id} was replaced by ${id}.* --cluster ${id}`,
+  ) as string;
+
+  const tried = await restore("--cluster", first.id, "--dry-run");
+  expect(tried).toMatchObject({ code: 0, err: warning });
+  expect(tried.out).toContain(`Would restore cluster ${first.id}`);
+  const newest = await restore("--cluster", id, "--dry-run", "--json");
+  expect([JSON.parse(newest.out), newest.err]).toMatchObject([
+    { backupClusterId: id, replacedBy: [] },
+    "",
+  ]);
+  expect(await restore("--cluster", id, "--dry-run", "--until", "-1h")).toMatchObject({ code: 1 });
+  expect(existsSync(unused)).toBe(false);
+
+  const done = await restore("--cluster", first.id, "--replace", "--json");
+  expect(done).toMatchObject({ code: 0, err: warning });
+  expect(JSON.parse(done.out)).toMatchObject({ replacedBy: [id] });
+});

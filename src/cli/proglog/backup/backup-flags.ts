@@ -46,6 +46,7 @@ const restoreFlags = {
   "skip-check": { boolean: true, describe: "From a bucket: copy old segments without verifying" },
   local: { boolean: true, describe: "From a bucket: download offloaded records too" },
   "to-bucket": { ...text, describe: "From a bucket: where to copy offloaded records" },
+  "dry-run": { boolean: true, describe: "From a bucket: only show what would be restored" },
   ...bucketFlags,
   json: { boolean: true, describe: "Print the result as JSON" },
 } as const satisfies Readonly<Record<string, Options>>;
@@ -108,6 +109,7 @@ export const restoreCommand: ProglogCommand = {
       "skip-check",
       "local",
       "to-bucket",
+      "dry-run",
       ...Object.keys(bucketFlags),
     ];
     const stray = forBuckets.find((flag) => flag in split);

@@ -8,8 +8,13 @@ import { openBucket } from "../../../agent/bucket/open-bucket.js";
 import type { BucketLocation } from "../../../agent/bucket/open-bucket.js";
 import { timeText } from "../../../restore/bucket/backup-catalog.js";
 import type { RestoreStep } from "../../../restore/bucket/replay-journal.js";
-import { restoreFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
-import type { RestoredFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
+import { chooseBackup, restoreFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
+import type {
+  ChosenBackup,
+  RestoredFromBucket,
+} from "../../../restore/bucket/restore-from-bucket.js";
+import type { Successors } from "../../../restore/bucket/successors.js";
+import { present } from "../../../common/assert.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { foreignMarkerText, forkText } from "../../../restore/bucket/forks.js";
 import { counted } from "../../../service/explain/types.js";
@@ -48,6 +53,7 @@ export interface BucketRestoreOptions extends RestoreOptions {
   readonly acceptsDamage: boolean;
   readonly skipsCheck: boolean;
   readonly isLocal: boolean;
+  readonly isDryRun: boolean;
   /** The bucket of the new cluster, if it's another one. */
   readonly toAddress: string | undefined;
 }
@@ -84,6 +90,7 @@ export function bucketRestoreOptions(
     beforeEntry,
     acceptsDamage,
     skipsCheck,
+    isDryRun: split["dry-run"] === true,
   };
 }
 
@@ -100,29 +107,69 @@ export async function restoreBucket(
 ): Promise<void> {
   const { print, note } = context;
   const { place, clusterId, untilMs, beforeEntry, acceptsDamage, skipsCheck, ...rest } = options;
-  const { isLocal, toAddress: address, ...plain } = rest;
+  const { isLocal, isDryRun, toAddress: address, ...plain } = rest;
   const bucket = await openBucket(place);
+  const source = {
+    bucket,
+    clusterId,
+    untilMs,
+    beforeEntry,
+    acceptsDamage,
+    firstPatienceMs: timeoutMs,
+    onWait: note,
+    onSuccessors: (chosenId: string, successors: Successors): void => {
+      for (const line of successorNotes(chosenId, successors)) note(line);
+    },
+  };
+  if (isDryRun) {
+    const { clock, random, signal } = context;
+    print(dryRunText(await chooseBackup({ ...source, clock, random, signal }), options));
+    return;
+  }
   const target =
     address === undefined ? bucket : await openBucket({ ...place, address }, place.address);
   const restored = await intoDirectory(plain, context, async (parts, progress) =>
     restoreFromBucket({
       ...parts,
-      bucket,
+      ...source,
       target,
       isLocal,
-      clusterId,
-      untilMs,
-      beforeEntry,
-      acceptsDamage,
       skipsCheck,
-      firstPatienceMs: timeoutMs,
-      onWait: note,
       segmentBytes: options.segmentBytes,
       onProgress: (step, done, all) => progress.at(stepNames[step], done, all),
     }),
   );
   for (const line of notesOf(restored, options)) note(line);
   print(options.json === true ? jsonOf(restored, options) : lineOf(restored, options));
+}
+
+/** Warns if the chosen cluster isn't, or may not be, the latest one. */
+function* successorNotes(
+  chosenId: string,
+  { replacedBy: [latest, ...earlier], unread }: Successors,
+): Generator<string, void, undefined> {
+  if (latest !== undefined) {
+    const also = earlier.length === 0 ? "" : ` (and by ${earlier.join(", ")})`;
+    yield (
+      `Warning: cluster ${chosenId} was replaced by ${latest}${also}. Its backup lacks everything ` +
+      `that was written since. To restore the newer cluster, use --cluster ${latest}.`
+    );
+  }
+  for (const id of unread) {
+    yield `Cluster ${id} may have replaced ${chosenId}, but its backup can't be read.`;
+  }
+}
+
+function dryRunText(chosen: ChosenBackup, options: BucketRestoreOptions): string {
+  const { clusterId: backupClusterId, usable, replacedBy } = chosen;
+  const { untilMs, beforeEntry, json } = options;
+  const baseTakenAt = timeText(present(usable[0], "a chosen backup has a base").atMs);
+  if (json === true)
+    return JSON.stringify({ dryRun: true, backupClusterId, baseTakenAt, replacedBy });
+  const until = untilMs === undefined ? "" : ` until ${timeText(untilMs)}`;
+  const before = beforeEntry === undefined ? "" : ` before entry ${beforeEntry}`;
+  const what = `its base of ${baseTakenAt}, and the journal${until + before || " after it"}`;
+  return `Would restore cluster ${backupClusterId} from ${what}. Nothing was written.`;
 }
 
 /** Notes about results that the user may not expect. */
@@ -191,8 +238,13 @@ function holesOf({ checkpoint, holes }: RestoredFromBucket) {
 }
 
 function jsonOf(restored: RestoredFromBucket, { dataDir }: BucketRestoreOptions): string {
-  const { clusterId, nodeId, checkpoint, sourceClusterId, atMs, erasures } = restored;
-  const source = { backupClusterId: sourceClusterId, takenAt: timeText(atMs), erasures };
+  const { clusterId, nodeId, checkpoint, sourceClusterId, atMs, erasures, replacedBy } = restored;
+  const source = {
+    backupClusterId: sourceClusterId,
+    takenAt: timeText(atMs),
+    erasures,
+    replacedBy,
+  };
   const own = { dataDir: resolve(dataDir), clusterId, nodeId };
   return JSON.stringify({ ...own, ...countsOf(checkpoint), ...source, holes: holesOf(restored) });
 }
