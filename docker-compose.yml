@@ -59,7 +59,8 @@ services:
     environment:
       PROGLOG_JOIN: proglog-node:8400
       # For Client and the proglog command. The gateway passes each connection to a node.
-      PROGLOG_RPC_PROXY_ADDR: "[::]:8400"
+      # To turn this port off, put PROGLOG_RPC_PROXY_ADDR= into the file .env.
+      PROGLOG_RPC_PROXY_ADDR: "${PROGLOG_RPC_PROXY_ADDR-[::]:8400}"
     # The image must exist first. A gateway doesn't need any node to start.
     depends_on: [proglog-node]
     # If one of these ports is in use, set its variable in the file .env.

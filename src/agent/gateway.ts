@@ -26,6 +26,7 @@ import type { MembershipView } from "../service/cluster/membership-history.js";
 import { MembershipWatch, remoteView } from "../service/cluster/membership-watch.js";
 import { formatAddress } from "../wire/addresses.js";
 import type { Address } from "../wire/addresses.js";
+import { probeAnonymously } from "../wire/anonymous-probe.js";
 import { logEvents } from "./membership-log.js";
 import { appendBytesMax, membershipLookMs } from "./node-core.js";
 import { shareOpenFiles } from "./open-files.js";
@@ -100,9 +101,7 @@ export async function startGateway(
     tracer,
     options: { ...httpOptions(options), connectionsMax: files.http },
   });
-  const admit = http.admit.bind(http);
-  const members = (): GatewayMembers => served.members;
-  const proxy: RpcProxy = new RpcProxy({ members, admit, connect, clock, logger });
+  const proxy: RpcProxy = newProxy(() => served.members, { http, security, logger });
   const stopWatching = watchCertificate(security, clock, logger);
   const stopAccess = await security.watchAccess();
   let closed: Promise<void> | undefined;
@@ -123,6 +122,22 @@ export async function startGateway(
     await close();
     throw error;
   }
+}
+
+function newProxy(
+  members: () => GatewayMembers,
+  { http, security, logger }: { http: HttpServer; security: Security; logger: Logger },
+): RpcProxy {
+  const { access } = security.guard;
+  return new RpcProxy({
+    members,
+    admit: http.admit.bind(http),
+    connect,
+    isProtected: () => access?.rules.refusesAnonymous === true,
+    probe: (rpcAddr) => probeAnonymously(rpcAddr, systemClock),
+    clock: systemClock,
+    logger,
+  });
 }
 
 /** A proxied connection takes a second file, for its socket to the member. */

@@ -66,6 +66,8 @@ export interface GatewayMembersParts {
 export interface Upstream {
   readonly rpcAddr: string;
   readonly role: (typeof upstreamRoles)[number];
+  /** False if the member reports a problem, such as a disk that hangs, that delays its callers. */
+  readonly isFit: boolean;
 }
 
 const upstreamRoles = ["leader", "follower", "leaderless"] as const;
@@ -221,10 +223,12 @@ export class GatewayMembers {
       const status = this.#answers.get(rpcAddr);
       if (status === undefined) return [];
       const { leader, term } = status;
-      if (leader === null || term < this.#term) return [{ rpcAddr, role: "leaderless" }];
-      return [{ rpcAddr, role: leader.id === member.id ? "leader" : "follower" }];
+      const isFit = canServe(status, this.#newest ?? status);
+      if (leader === null || term < this.#term) return [{ rpcAddr, role: "leaderless", isFit }];
+      return [{ rpcAddr, role: leader.id === member.id ? "leader" : "follower", isFit }];
     });
-    const rank = ({ rpcAddr }: Upstream): number => Number(this.servers.isLastResort(rpcAddr));
+    const rank = ({ rpcAddr, isFit }: Upstream): number =>
+      isFit ? Number(this.servers.isLastResort(rpcAddr)) : 2;
     all.sort((one, other) => rank(one) - rank(other));
     return upstreamRoles.flatMap((role) => all.filter((one) => one.role === role));
   }
@@ -500,6 +504,17 @@ export class GatewayMembers {
 
 function isNewer(a: ClusterStatus, b: ClusterStatus): boolean {
   return a.term === b.term ? a.commitIndex > b.commitIndex : a.term > b.term;
+}
+
+/**
+ * True unless a member reports that it's unfit. Releases before 0.9.0 don't report that. A follower
+ * stays unfit for a while after its problem has ended, so it can serve again once it has caught up.
+ */
+function canServe(status: ClusterStatus, newest: ClusterStatus): boolean {
+  const { node, leader, members, appliedIndex } = status;
+  const fitness = members.find(({ id }) => id === node.id)?.fitness ?? "fit";
+  if (fitness === "fit") return true;
+  return leader?.id !== node.id && fitness !== "reads-stuck" && appliedIndex >= newest.commitIndex;
 }
 
 /** True if the request never reached a log, so another leader may accept it. */

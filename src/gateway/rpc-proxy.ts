@@ -5,8 +5,12 @@
  * choose another member by itself. So if its member hangs or is cut off, the proxy closes the
  * connection, and the client's next one goes to the leader.
  *
- * Invariants: a connection's bytes go to at most one member. The proxy gives up on a member only
- * while another one is the leader and answers, so a slow cluster keeps all its connections.
+ * Invariants:
+ * - A connection's bytes go to at most one member.
+ * - If the gateway itself refuses anonymous callers, no new connection goes to a member that is
+ *   known to serve them.
+ * - The proxy gives up on any other member only while another one is the leader and answers. It
+ *   leaves an unfit member only for a fit leader. So a slow cluster keeps all its connections.
  */
 import { once } from "node:events";
 import { createServer } from "node:net";
@@ -17,7 +21,9 @@ import { LogThrottle } from "../common/log-throttle.js";
 import type { Logger } from "../observability/logger.js";
 import { requireAddress } from "../wire/addresses.js";
 import type { Address } from "../wire/addresses.js";
-import type { GatewayMembers } from "./members.js";
+import { MemberProtection } from "./member-protection.js";
+import type { MemberProtectionParts } from "./member-protection.js";
+import type { GatewayMembers, Upstream } from "./members.js";
 
 export interface RpcProxyParts {
   /** The members of the cluster that the gateway serves now. */
@@ -25,8 +31,11 @@ export interface RpcProxyParts {
   /** Counts a connection towards the gateway's limit until it closes. False at the limit. */
   readonly admit: (client: Socket) => Promise<boolean>;
   readonly connect: (options: Address & typeof socketOptions) => Socket;
+  /** True while the gateway's HTTP port refuses callers without a token or a certificate. */
+  readonly isProtected: () => boolean;
+  readonly probe: MemberProtectionParts["probe"];
   readonly clock: Clock;
-  readonly logger: Pick<Logger, "warn">;
+  readonly logger: Pick<Logger, "warn" | "error">;
 }
 
 /** TCP keepalive finds peers that have vanished without closing their connections. */
@@ -44,6 +53,19 @@ const triesMax = 3;
 const halfOpenMsMax = 5000;
 /** A connection is closed after several failed checks in a row, not after one late answer. */
 const checks = { intervalMs: 500, failuresMax: 3 };
+/**
+ * A member may be open for this long before it's reported, and loses its connections. When `enforce`
+ * is turned on everywhere, the gateway may read the file a moment before the members do.
+ */
+const openMsMax = 4000;
+const openAdvice =
+  "This gateway requires a token or a certificate, but the member lets anybody in, so the gRPC " +
+  "port passes no connection to it. Protect the nodes with the same --access-file or --tls, or " +
+  "turn the port off: remove --rpc-proxy-addr, or under Compose, put PROGLOG_RPC_PROXY_ADDR= " +
+  "into .env.";
+const uncheckedAdvice =
+  "This gateway can't tell whether the member lets anybody in, and passes gRPC connections to it. " +
+  "Check that the nodes have an access file, or require TLS.";
 
 interface Connection {
   /** The member's address, once it has accepted the connection. */
@@ -57,11 +79,14 @@ export class RpcProxy {
   readonly #throttle: LogThrottle;
   /** By the client's socket. Closing that socket closes the one to the member too. */
   readonly #connections = new Map<Socket, Connection>();
+  readonly #protection: MemberProtection;
+  #hasWarnedUnchecked = false;
   #timer: Timer | undefined;
 
   constructor(parts: RpcProxyParts) {
     this.#parts = parts;
     this.#throttle = new LogThrottle(parts.clock);
+    this.#protection = new MemberProtection(parts);
     this.#server = createServer(socketOptions, (client) => void this.#serve(client));
   }
 
@@ -81,6 +106,7 @@ export class RpcProxy {
   /** Closes all connections at once, because the proxy can't tell when their calls end. */
   async close(): Promise<void> {
     this.#timer?.cancel();
+    this.#protection.watch([]);
     for (const client of this.#connections.keys()) client.destroy();
     await new Promise((resolve) => this.#server.close(resolve));
   }
@@ -94,15 +120,50 @@ export class RpcProxy {
       this.#refuse(client, "The gateway has reached its --http-connections-max.");
       return;
     }
-    for (const { rpcAddr } of this.#parts.members().upstreams.slice(0, triesMax)) {
+    let reason = "No member of the cluster answers.";
+    for (const { rpcAddr } of this.#candidates()) {
       const member = client.destroyed ? undefined : await this.#connect(rpcAddr, client);
       if (member === undefined) continue;
+      // After connecting, so that the answer isn't that of a process that has ended since.
+      const isAllowed = await this.#mayPassTo(rpcAddr);
+      if (!isAllowed) reason = "The members let anybody in, but this gateway doesn't.";
+      if (!isAllowed || member.destroyed) {
+        member.destroy();
+        continue;
+      }
       connection.rpcAddr = rpcAddr;
       member.on("error", () => client.destroy());
       client.pipe(member).pipe(client);
       return;
     }
-    this.#refuse(client, "No member of the cluster answers.");
+    this.#refuse(client, reason);
+  }
+
+  /** The members to try. Open ones come last, and are used only if they are protected by now. */
+  #candidates(): Upstream[] {
+    const rank = (one: Upstream): number => Number(this.#isOpen(one));
+    const { upstreams } = this.#parts.members();
+    return upstreams.toSorted((one, other) => rank(one) - rank(other)).slice(0, triesMax);
+  }
+
+  #isOpen({ rpcAddr }: Upstream): boolean {
+    return this.#protection.openForMs(rpcAddr) !== undefined;
+  }
+
+  async #mayPassTo(rpcAddr: string): Promise<boolean> {
+    if (!this.#parts.isProtected()) return true;
+    const protection = await this.#protection.check(rpcAddr);
+    if (protection === "open") this.#reportOpen(rpcAddr);
+    if (protection === "unknown" && !this.#hasWarnedUnchecked && this.#server.listening) {
+      this.#hasWarnedUnchecked = true;
+      this.#parts.logger.warn({ rpcAddr, reason: uncheckedAdvice }, "rpc-proxy-unchecked");
+    }
+    return protection !== "open";
+  }
+
+  #reportOpen(rpcAddr: string): void {
+    if (!this.#throttle.isDue(`open ${rpcAddr}`)) return;
+    this.#parts.logger.error({ rpcAddr, reason: openAdvice }, "rpc-proxy-member-open");
   }
 
   /** Returns undefined if the member doesn't accept the connection, or the client has gone. */
@@ -129,22 +190,35 @@ export class RpcProxy {
     });
   }
 
-  /** Closes the connections to members that don't follow the leader, or don't answer. */
+  /** Closes the connections to members that are open, silent, cut off or unfit. */
   #checkMembers(): void {
     const { members, clock, logger } = this.#parts;
     const { upstreams } = members();
-    const hasLeader = upstreams.some(({ role }) => role === "leader");
-    const healthy = upstreams.filter(({ role }) => role !== "leaderless").map((one) => one.rpcAddr);
+    const open = this.#checkProtection(upstreams);
+    const leader = upstreams.find((one) => one.role === "leader" && !this.#isOpen(one));
+    const healthy = upstreams
+      .filter(({ role, isFit }) => role !== "leaderless" && (isFit || leader?.isFit !== true))
+      .map(({ rpcAddr }) => rpcAddr);
     for (const [client, connection] of this.#connections) {
       const { rpcAddr } = connection;
       if (rpcAddr === undefined) continue;
-      const hasFailed = hasLeader && !healthy.includes(rpcAddr);
+      if (open.includes(rpcAddr)) client.destroy();
+      const hasFailed = leader !== undefined && !healthy.includes(rpcAddr);
       connection.failedChecks = hasFailed ? connection.failedChecks + 1 : 0;
       if (connection.failedChecks < checks.failuresMax) continue;
       if (this.#throttle.isDue(rpcAddr)) logger.warn({ rpcAddr }, "rpc-proxy-disconnected");
       client.destroy();
     }
     this.#timer = clock.setTimer(checks.intervalMs, () => this.#checkMembers());
+  }
+
+  /** Reports the members that have been open for too long, and returns their addresses. */
+  #checkProtection(upstreams: readonly Upstream[]): string[] {
+    const watched = this.#parts.isProtected() ? upstreams.map(({ rpcAddr }) => rpcAddr) : [];
+    this.#protection.watch(watched);
+    const open = watched.filter((one) => (this.#protection.openForMs(one) ?? 0) >= openMsMax);
+    for (const rpcAddr of open) this.#reportOpen(rpcAddr);
+    return open;
   }
 
   #refuse(client: Socket, reason: string): void {

@@ -85,6 +85,11 @@ export class Rules {
     }
   }
 
+  /** True if a caller needs a token or a certificate. */
+  get refusesAnonymous(): boolean {
+    return this.isEnforced || this.requiresTls;
+  }
+
   permissionsOf(credentials: Credentials): Permissions {
     const { token, caller, signed } = credentials;
     const refusal = this.refusalOf(caller) ?? signed?.untimely();
@@ -95,7 +100,7 @@ export class Rules {
       ...own,
       // The certificate may be that of a proxy, and must not undo the narrowing.
       isNarrowed ? undefined : this.#certificateGrant(caller),
-      this.isEnforced || this.requiresTls ? undefined : anonymousGrant,
+      this.refusesAnonymous ? undefined : anonymousGrant,
     ].filter((grant) => grant !== undefined);
     if (grants.length > 0) return new Permissions(grants, credentials);
     const detail =

@@ -16,6 +16,7 @@ import { briefly, until } from "../../support/cluster/poll.js";
 import { skipWithout } from "../../support/needs.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
+import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
 import { Engine, whyNoEngine } from "./engine.js";
 import { buildImage, composeImage } from "./images.js";
 import { Project } from "./project.js";
@@ -514,5 +515,57 @@ describe("a cluster from before the slots, as the manual upgrades and secures it
     const command = ["node", "/app/bin/proglog.js", "status"];
     const output = await project.compose("exec", "-T", "proglog-node", ...command);
     expect(output).toContain("100 records");
+  });
+});
+
+describe("an access file", () => {
+  let directory = "";
+  const asAdmin = ["--token", tokenOf("admin"), "--no-discovery"];
+
+  beforeAll(() => {
+    directory = mkdtempSync(join(tmpdir(), "proglog-compose-"));
+    chmodSync(directory, 0o755);
+    writeFileSync(join(directory, "access.json"), JSON.stringify(accessContent));
+  });
+
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+  /** Starts a new cluster, and gives the file to these services. */
+  async function startWith(...names: readonly string[]): Promise<void> {
+    await project.compose("down", "--volumes", "--timeout", "20");
+    const environment = { PROGLOG_ACCESS_FILE: "/access/access.json" };
+    const service = { environment, volumes: [`${directory}:/access:ro`] };
+    const override = join(directory, "override.yml");
+    const services = Object.fromEntries(names.map((name) => [name, service]));
+    writeFileSync(override, JSON.stringify({ services }));
+    project = new Project(running(), "log", override);
+    await project.scale(3);
+    gatewayUrl = await running().reach("127.0.0.1", 5000);
+    const read = async () => ask(`${gatewayUrl}/Data?from=0`, { headers: bearer("read") });
+    await until("a read", async () => (await read()).status === 200 || undefined);
+    expect((await ask(`${gatewayUrl}/Data?from=0`)).status).toBe(401);
+  }
+
+  test("on all services protects both ports of the gateway", async () => {
+    await startWith("gateway", "proglog-node");
+    await proglog("produce", "hello", ...asAdmin);
+    expect(await proglog("consume", ...asAdmin)).toContain("hello");
+    await expect(proglog("status")).rejects.toThrow("requires a token");
+    expect(await project.logs()).not.toContain("rpc-proxy-");
+  });
+
+  test("on the gateway alone closes its gRPC port, and says why", async () => {
+    await startWith("gateway");
+    await expect(proglog("status", "--timeout", "2s")).rejects.toThrow();
+    expect(await project.logs()).toMatch(/Protect the nodes.*PROGLOG_RPC_PROXY_ADDR=/);
+  });
+
+  test("on the gateway alone causes no error once the variable turns the port off", async () => {
+    await project.composeWith({ PROGLOG_RPC_PROXY_ADDR: "" }, "up", "-d", "--no-build", "gateway");
+    await project.untilHealthy();
+    await expect(proglog("status", "--timeout", "2s")).rejects.toThrow();
+    const logs = await project.compose("logs", "--no-color", "gateway");
+    expect(logs).toContain("gateway-started");
+    expect(logs).not.toMatch(/rpc-proxy-|rpcProxyAddr/);
   });
 });

@@ -40,8 +40,16 @@ export class Project {
 
   /** Runs docker-compose with the shipped file. */
   async compose(...words: readonly string[]): Promise<string> {
+    return this.composeWith({}, ...words);
+  }
+
+  /** Runs docker-compose in a shell that has these variables. */
+  async composeWith(
+    variables: Readonly<Record<string, string>>,
+    ...words: readonly string[]
+  ): Promise<string> {
     const command = ["docker-compose", ...this.#files, "-p", this.#name, ...words];
-    return tell(command, { env: this.#engine.env });
+    return tell(command, { env: { ...this.#engine.env, ...variables } });
   }
 
   /** Starts the project with this many replicas of `proglog-node`. */

@@ -62,6 +62,13 @@ test("the nodes get the options and the credentials of a bucket, and the gateway
   expect(Object.keys(gateway ?? {})).toEqual(["PROGLOG_JOIN", "PROGLOG_RPC_PROXY_ADDR"]);
 });
 
+test("an empty variable turns the gateway's gRPC port off", () => {
+  const addressWith = (env: Record<string, string>) =>
+    variablesWith(env)[1]?.["PROGLOG_RPC_PROXY_ADDR"];
+  expect(addressWith({})).toBe("[::]:8400");
+  expect(addressWith({ PROGLOG_RPC_PROXY_ADDR: "" })).toBe("");
+});
+
 test("a variable changes each published port", () => {
   const { stdout } = config({ PROGLOG_HTTP_PORT: "15000", PROGLOG_RPC_PORT: "18400" });
   expect(parse(stdout).services.gateway.ports).toEqual([

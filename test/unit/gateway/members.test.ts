@@ -252,10 +252,10 @@ test("the upstreams start with the leader, end with one of an old term, and lack
   world.kill(world.member(4));
   await clock.advance(1000);
   expect(members.upstreams).toEqual([
-    { rpcAddr: world.member(3).rpcAddr, role: "leader" },
-    { rpcAddr: world.member(2).rpcAddr, role: "follower" },
-    { rpcAddr: world.member(0).rpcAddr, role: "leaderless" },
-    { rpcAddr: world.member(1).rpcAddr, role: "leaderless" },
+    { rpcAddr: world.member(3).rpcAddr, role: "leader", isFit: true },
+    { rpcAddr: world.member(2).rpcAddr, role: "follower", isFit: true },
+    { rpcAddr: world.member(0).rpcAddr, role: "leaderless", isFit: true },
+    { rpcAddr: world.member(1).rpcAddr, role: "leaderless", isFit: true },
   ]);
 });
 
@@ -273,6 +273,29 @@ test("a request finds the new leader while the former one doesn't answer", async
   world.elect(world.member(1));
   await clock.advance(150);
   expect(found).toHaveBeenCalledWith(expect.objectContaining({ id: "id-2" }));
+});
+
+test.each([
+  ["a follower that is stuck and behind", 1, "writes-stuck", 1, false],
+  ["a follower whose reads are stuck", 1, "reads-stuck", 0, false],
+  ["a leader that is stuck", 0, "writes-stuck", 0, false],
+  ["a follower that has caught up after being stuck", 1, "writes-stuck", 0, true],
+  ["a fit follower that is behind", 1, "fit", 1, true],
+  ["a follower that doesn't report its fitness", 1, undefined, 1, true],
+])("the upstreams say whether %s can serve", async (_, at, fitness, behind, isFit) => {
+  const { world, members, clock } = await begin();
+  const statusAt = world.status.bind(world);
+  const { rpcAddr } = world.member(at);
+  world.status = async (asked) => {
+    const status = await statusAt(asked);
+    if (asked !== rpcAddr) return status;
+    const listed = status.members.map((one, nth) => (nth === at ? { ...one, fitness } : one));
+    return { ...status, members: listed, appliedIndex: status.appliedIndex - behind };
+  };
+  await clock.advance(1000);
+  const position = at === 1 && !isFit ? 2 : at;
+  expect(members.upstreams[position]).toMatchObject({ rpcAddr, isFit });
+  expect(members.upstreams.filter((one) => !one.isFit)).toHaveLength(isFit ? 0 : 1);
 });
 
 test("a standby comes after the other followers in the upstreams", async () => {

@@ -3,11 +3,12 @@ import { once } from "node:events";
 import { connect, createServer, Socket } from "node:net";
 import type { AddressInfo } from "node:net";
 
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 
 import type { Upstream } from "../../../src/gateway/members.js";
 import { RpcProxy } from "../../../src/gateway/rpc-proxy.js";
 import type { RpcProxyParts } from "../../../src/gateway/rpc-proxy.js";
+import type { Protection } from "../../../src/wire/anonymous-probe.js";
 import { ManualClock } from "../client/manual-clock.js";
 import { eventually } from "../http/harness.js";
 
@@ -25,8 +26,11 @@ async function startMember(name: string) {
     for (const socket of sockets) socket.destroy();
   });
   const { port } = server.address() as AddressInfo;
-  const as = (role: Upstream["role"]): Upstream => ({ rpcAddr: `127.0.0.1:${port}`, role });
-  return { server, sockets, as };
+  const rpcAddr = `127.0.0.1:${port}`;
+  const as = (role: Upstream["role"], isFit = true): Upstream => ({ rpcAddr, role, isFit });
+  // A restart ends the connections of earlier probes.
+  const probed = { answer: "open" as Protection, count: 0, restartCount: 0 };
+  return { server, sockets, as, rpcAddr, probed };
 }
 
 async function begin(parts: Partial<RpcProxyParts> = {}) {
@@ -34,10 +38,20 @@ async function begin(parts: Partial<RpcProxyParts> = {}) {
   const members = { upstreams: [a.as("leader"), b.as("follower")] };
   const clock = new ManualClock();
   const events: string[] = [];
+  const note = (_: object, event: string): void => void events.push(event);
   const proxy = new RpcProxy({
     members: () => members,
     admit: async () => true,
-    logger: { warn: (_, event) => void events.push(event) },
+    logger: { warn: note, error: note },
+    isProtected: () => false,
+    probe: (rpcAddr) => {
+      const { probed } = rpcAddr === a.rpcAddr ? a : b;
+      const { answer, restartCount } = probed;
+      let isClosed = false;
+      probed.count += 1;
+      const isConnected = () => !isClosed && probed.restartCount === restartCount;
+      return { answer: Promise.resolve(answer), isConnected, close: () => (isClosed = true) };
+    },
     connect,
     clock,
     ...parts,
@@ -121,16 +135,20 @@ test.each(["client", "member"])("closes the other side after a reset by the %s",
   await isEmpty();
 });
 
-test.each(["silent", "cut off"])("moves the clients of a %s member to the leader", async (how) => {
-  const { dial, a, b, members, clock, events } = await begin();
-  const client = dial();
-  await client.gets("a");
-  members.upstreams = [b.as("leader"), ...(how === "silent" ? [] : [a.as("leaderless")])];
-  await clock.advance(2000);
-  await client.ends();
-  await dial().gets("b");
-  expect(events).toEqual(["rpc-proxy-disconnected"]);
-});
+test.each(["silent", "cut off", "stuck"])(
+  "moves the clients of a %s member to the leader",
+  async (how) => {
+    const { dial, a, b, members, clock, events } = await begin();
+    const client = dial();
+    await client.gets("a");
+    const former = how === "stuck" ? a.as("follower", false) : a.as("leaderless");
+    members.upstreams = [b.as("leader"), ...(how === "silent" ? [] : [former])];
+    await clock.advance(2000);
+    await client.ends();
+    await dial().gets("b");
+    expect(events).toEqual(["rpc-proxy-disconnected"]);
+  },
+);
 
 test("keeps a connection through a slow leader, a lost quorum, an election and short silences", async () => {
   const { dial, a, b, members, clock } = await begin();
@@ -145,6 +163,129 @@ test("keeps a connection through a slow leader, a lost quorum, an election and s
   }
   client.socket.write("!");
   await client.gets("a!");
+});
+
+test("keeps a connection while all members are slow, even if the leader is fit at times", async () => {
+  const { dial, a, b, members, clock } = await begin();
+  const client = dial();
+  await client.gets("a");
+  for (let round = 0; round < 5; round += 1) {
+    members.upstreams = [b.as("leader", false), a.as("follower", false)];
+    await clock.advance(5000);
+    members.upstreams = [b.as("leader"), a.as("follower", false)];
+    await clock.advance(1000);
+  }
+  client.socket.write("!");
+  await client.gets("a!");
+});
+
+test("a gateway that lets anybody in doesn't probe its members", async () => {
+  const { dial, a, clock, events } = await begin();
+  await clock.advance(10_000);
+  await dial().gets("a");
+  expect([a.probed.count, events]).toEqual([0, []]);
+});
+
+describe("a gateway that refuses anonymous callers", () => {
+  /** The gateway becomes protected after its start, so that the first probes get these answers. */
+  async function beginWith(ofLeader: Protection, ofFollower = ofLeader) {
+    const gateway = { isProtected: false };
+    const scene = await begin({ isProtected: () => gateway.isProtected });
+    scene.a.probed.answer = ofLeader;
+    scene.b.probed.answer = ofFollower;
+    gateway.isProtected = true;
+    return { ...scene, gateway };
+  }
+
+  test("passes no byte to or from open members, not even before its first check", async () => {
+    const { dial, a, b, events } = await beginWith("open");
+    const client = dial();
+    client.socket.write("secret");
+    await client.ends();
+    await client.gets("");
+    await eventually(() => b.sockets[0]?.readable === false, "the last member's side ends");
+    expect([...a.sockets, ...b.sockets].map(({ bytesRead }) => bytesRead)).toEqual([0, 0]);
+    expect(events).toEqual(["rpc-proxy-member-open", "rpc-proxy-member-open", "rpc-proxy-refused"]);
+  });
+
+  test("reports an open member before any client connects, and once a minute", async () => {
+    const { clock, events } = await beginWith("open", "protected");
+    await clock.advance(50_000);
+    expect(events).toEqual(["rpc-proxy-member-open"]);
+    await clock.advance(30_000);
+    expect(events).toHaveLength(2);
+  });
+
+  test("uses a protected follower instead of an open leader, even if it's unfit", async () => {
+    const { dial, a, b, members, clock } = await beginWith("open", "protected");
+    members.upstreams = [a.as("leader"), b.as("follower", false)];
+    const client = dial();
+    await client.gets("b");
+    await clock.advance(10_000);
+    client.socket.write("!");
+    await client.gets("b!");
+  });
+
+  test("probes each protected member once, and logs nothing", async () => {
+    const { dial, a, b, clock, events } = await beginWith("protected");
+    await Promise.all([dial().gets("a"), dial().gets("a")]);
+    await clock.advance(100_000);
+    await dial().gets("a");
+    expect([a.probed.count, b.probed.count, events]).toEqual([1, 1, []]);
+  });
+
+  test.each(["restart", "silence"])("notices a member that is open after a %s", async (how) => {
+    const { dial, a, b, members, clock } = await beginWith("protected");
+    await dial().gets("a");
+    a.probed.answer = "open";
+    if (how === "restart") a.probed.restartCount += 1;
+    else {
+      members.upstreams = [b.as("follower")];
+      await clock.advance(500);
+      members.upstreams = [a.as("leader"), b.as("follower")];
+    }
+    await dial().gets("b");
+  });
+
+  test("uses a member as soon as it's protected", async () => {
+    const { dial, a } = await beginWith("open");
+    await dial().ends();
+    a.probed.answer = "protected";
+    await dial().gets("a");
+  });
+
+  test("passes connections on if it can't tell, and warns once", async () => {
+    const { dial, clock, events } = await beginWith("unknown");
+    await dial().gets("a");
+    await clock.advance(100_000);
+    await dial().gets("a");
+    expect(events).toEqual(["rpc-proxy-unchecked"]);
+  });
+
+  test("still avoids an open member if a later probe fails", async () => {
+    const { dial, a, clock } = await beginWith("open");
+    await clock.advance(1000);
+    a.probed.answer = "unknown";
+    await clock.advance(5000);
+    await dial().ends();
+  });
+
+  test.each(["open", "protected"] as const)(
+    "that was open before keeps a connection only if its member is protected soon: %s",
+    async (later) => {
+      const { dial, a, b, gateway, clock, events } = await beginWith("open");
+      gateway.isProtected = false;
+      const client = dial();
+      await client.gets("a");
+      gateway.isProtected = true;
+      await clock.advance(2000);
+      a.probed.answer = b.probed.answer = later;
+      await clock.advance(5000);
+      client.socket.write("!");
+      await (later === "open" ? client.ends() : client.gets("a!"));
+      expect(events).toHaveLength(later === "open" ? 2 : 0);
+    },
+  );
 });
 
 test("closes both sides of its connections when it stops", async () => {
