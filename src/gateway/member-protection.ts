@@ -2,9 +2,9 @@
  * Tracks which members let anybody in, so that a protected gateway's gRPC port can avoid them
  * (ADR-0115).
  *
- * A node can turn its protection on while it runs, but off only with a restart (security/access.ts).
- * So a refusal stays true as long as the probe's connection lasts, and a protected member is asked
- * only once. That matters, because each probe adds a line to its audit trail.
+ * A running node can turn its protection on, but not off (security/access.ts). So a refusal stays
+ * true as long as the probe's connection lasts, and a protected member is asked only once.
+ * That matters, because each probe adds a line to its audit trail.
  *
  * Invariants: at most one probe per address is in flight. A member that was open counts as open
  * until it refuses a probe, or stops answering the gateway.

@@ -54,8 +54,8 @@ const halfOpenMsMax = 5000;
 /** A connection is closed after several failed checks in a row, not after one late answer. */
 const checks = { intervalMs: 500, failuresMax: 3 };
 /**
- * A member may be open for this long before it's reported, and loses its connections. When `enforce`
- * is turned on everywhere, the gateway may read the file a moment before the members do.
+ * A member may be open for this long before it's reported, and loses its connections. When
+ * `enforce` is turned on everywhere, the gateway may read the file a moment before the members do.
  */
 const openMsMax = 4000;
 const openAdvice =
@@ -64,8 +64,8 @@ const openAdvice =
   "turn the port off: remove --rpc-proxy-addr, or under Compose, put PROGLOG_RPC_PROXY_ADDR= " +
   "into .env.";
 const uncheckedAdvice =
-  "This gateway can't tell whether the member lets anybody in, and passes gRPC connections to it. " +
-  "Check that the nodes have an access file, or require TLS.";
+  "This gateway can't tell whether the member lets anybody in, and passes gRPC connections to " +
+  "it. Check that the nodes have an access file, or require TLS.";
 
 interface Connection {
   /** The member's address, once it has accepted the connection. */

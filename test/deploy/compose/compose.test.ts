@@ -532,7 +532,7 @@ describe("an access file", () => {
 
   /** Starts a new cluster, and gives the file to these services. */
   async function startWith(...names: readonly string[]): Promise<void> {
-    await project.compose("down", "--volumes", "--timeout", "20");
+    await new Project(running(), "log").compose("down", "--volumes", "--timeout", "20");
     const environment = { PROGLOG_ACCESS_FILE: "/access/access.json" };
     const service = { environment, volumes: [`${directory}:/access:ro`] };
     const override = join(directory, "override.yml");

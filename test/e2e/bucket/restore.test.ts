@@ -323,7 +323,7 @@ test("restore names the cluster that has replaced the chosen one, even in a dry 
     await clientOf([node]).produce("hello");
     await untilUploaded(cluster);
     await node.kill9();
-    return { id: String(clusterId), unused: join(cluster.directory, "unused") };
+    return { id: clusterId, unused: join(cluster.directory, "unused") };
   };
   const first = await liveAndDie();
   const { id, unused } = await liveAndDie(first.id);

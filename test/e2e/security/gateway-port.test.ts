@@ -46,7 +46,7 @@ async function begin(ofGateway: Setup, ofNode: Setup) {
     return client
       .produce("hello")
       .then(() => "appended")
-      .catch((error: { code: string }) => error.code)
+      .catch((error: unknown) => (error as { code: string }).code)
       .finally(async () => client.close());
   };
   const secretsFor = (setup: Setup, client: TlsParts): object => {

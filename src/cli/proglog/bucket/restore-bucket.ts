@@ -151,8 +151,8 @@ function* successorNotes(
   if (latest !== undefined) {
     const also = earlier.length === 0 ? "" : ` (and by ${earlier.join(", ")})`;
     yield (
-      `Warning: cluster ${chosenId} was replaced by ${latest}${also}. Its backup lacks everything ` +
-      `that was written since. To restore the newer cluster, use --cluster ${latest}.`
+      `Warning: cluster ${chosenId} was replaced by ${latest}${also}. Its backup lacks ` +
+      `everything that was written since. To restore the newer cluster, use --cluster ${latest}.`
     );
   }
   for (const id of unread) {
