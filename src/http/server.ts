@@ -341,9 +341,12 @@ export class HttpServer {
       return;
     }
     const scheme = exchange.caller.isSecure ? "https" : "http";
+    const { headers } = exchange.request;
     const answer = problemAnswer(error, {
       isRead: exchange.isRead,
       isIngest: exchange.isIngest,
+      // A browser would remember the password, and send it with the requests of other pages.
+      asksForBasic: exchange.isIngest && !("origin" in headers || "sec-fetch-site" in headers),
       dataPath: exchange.dataPath,
       location:
         error.code === "not-leader" && error.leader !== undefined

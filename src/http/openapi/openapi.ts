@@ -27,7 +27,9 @@ const positionHeaders = {
 /** Headers of error answers, by status. */
 const problemHeaders: Readonly<Record<number, object>> = {
   307: { Location: { description: "The same path and query on the leader", schema: text } },
-  401: { "WWW-Authenticate": { description: "Always Bearer", schema: text } },
+  401: {
+    "WWW-Authenticate": { description: "Bearer, or Basic for an append with body", schema: text },
+  },
   429: { "Retry-After": { description: "When to try again, in seconds", schema: integer } },
   503: { "Retry-After": { description: "When to try again, in seconds", schema: integer } },
   504: { Location: { description: "The first record, if the append is committed", schema: text } },

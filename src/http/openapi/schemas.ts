@@ -96,6 +96,11 @@ const receiptProperties = {
   offset: { ...integer, description: "The offset of the first record" },
   count: { ...integer, description: "How many records the batch has" },
   timestamp,
+  warning: {
+    type: "string",
+    description:
+      "The body looks like an Append, but was stored as text because of its content type",
+  },
 } as const;
 
 export const schemas = {
@@ -198,6 +203,11 @@ export const schemas = {
     properties: {
       committed: { const: false, description: "The records have no offset yet, and may be lost" },
     },
+  },
+  EmptyReceipt: {
+    type: "object",
+    required: ["count"],
+    properties: { count: { const: 0, description: "The lines or the array had no records" } },
   },
   AppendReceipt: {
     type: "object",

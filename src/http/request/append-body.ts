@@ -58,6 +58,8 @@ export interface ParsedAppend {
   /** True if the append may create its log. */
   readonly mayCreate: boolean;
   readonly hasJobOptions: boolean;
+  /** A raw body that may have been meant as an Append (unread-envelope.ts). */
+  readonly suspectBody?: Buffer;
 }
 
 /** Records whether any part of a multi-part request uses job options. */

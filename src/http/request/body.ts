@@ -16,6 +16,11 @@ import { invalid } from "./json-body.js";
 /** Each chunk of inflated bytes takes a turn of the event loop. */
 const inflatedChunkBytes = 256 * 1024;
 const nothing = Buffer.alloc(0);
+/**
+ * Values of Content-Encoding that leave the bytes as they are. Some providers put a character set
+ * there, or a value of Content-Transfer-Encoding, and their users can't change it.
+ */
+const plainEncoding = /^(?:|identity|none|text|binary|[78]bit|utf-?8|(?:us-)?ascii|iso-8859-\d+)$/;
 
 /** A request's body, and its share of the memory budget. The owner must call `release`. */
 export class Body {
@@ -150,7 +155,7 @@ export async function readBody(exchange: Exchange, bytesMax: number): Promise<Bo
  */
 function isGzip({ request }: Exchange): boolean {
   const encoding = request.headers["content-encoding"]?.toLowerCase();
-  if (encoding === undefined || encoding === "identity") return false;
+  if (encoding === undefined || plainEncoding.test(encoding)) return false;
   if (encoding === "gzip" || encoding === "x-gzip") return true;
   throw new ProglogError(
     "unsupported-media-type",

@@ -29,6 +29,10 @@ export const ingestParameters = [
   ),
   query("keepHeaders", "With body: request headers to store, separated by commas", text),
   query("idempotencyHeader", "With body: the header that serves as Idempotency-Key", text),
+  query("status", "With body: answer every success with this status", {
+    type: "integer",
+    enum: [200],
+  }),
 ];
 
 const ownNames: ReadonlySet<string> = new Set(ingestParameters.map(({ name }) => name));
@@ -40,6 +44,8 @@ export class IngestRequest {
   /** The body, which hasn't been received yet. */
   readonly body: Body;
   readonly keepsHeaders: boolean;
+  /** The status of every success, if the sender accepts only one. */
+  readonly status: 200 | undefined;
   readonly #exchange: Exchange;
   readonly #mode: BodyMode;
   readonly #options: QueryOptions;
@@ -51,6 +57,9 @@ export class IngestRequest {
     const mode = bodyModes.find((known) => known === given.text("body"));
     if (mode === undefined)
       throw invalid("The parameter body must be raw, lines or array.", "body");
+    const status = given.text("status");
+    if (status !== undefined && status !== "200")
+      throw invalid("The parameter status can only be 200.", "status");
     const kept = given.text("keepHeaders")?.split(",") ?? [];
     const isBatch = mode !== "raw";
     this.#exchange = exchange;
@@ -60,6 +69,7 @@ export class IngestRequest {
       keptHeaders: keptHeadersOf(request, kept),
       isBatch,
     });
+    this.status = status === undefined ? undefined : 200;
     this.keepsHeaders = kept.length > 0;
     this.body = new Body(exchange, host.options[isBatch ? "bodyBytesMax" : "recordBytesMax"]);
   }

@@ -109,7 +109,7 @@ export class Query {
 
 /** Says how to fix a parameter that belongs to a similar request. */
 function adviceFor(name: string, query: string): string {
-  if (name === "keepHeaders" || name === "idempotencyHeader")
+  if (["keepHeaders", "idempotencyHeader", "status"].includes(name))
     return "; it needs an append with body=raw, body=lines or body=array";
   const isRange = ["limit", "to", "follow"].includes(name) && /(?:^|&)offset=/.test(query);
   return isRange ? '; to read several records, use "from" instead of "offset"' : "";

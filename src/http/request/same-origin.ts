@@ -4,19 +4,26 @@
  *
  * Browsers send the page's Origin with each POST and DELETE. With a GET, for example for an image,
  * they send Sec-Fetch-Site instead, but only to https and loopback addresses. Programs send neither
- * header, and aren't refused.
+ * header, or an Origin that no browser could send, and aren't refused.
  */
 import { ProglogError } from "../../common/errors.js";
 import type { Exchange } from "../exchange.js";
 
+/**
+ * A sender of CloudEvents webhooks puts its DNS name into Origin. A browser's Origin has a scheme,
+ * or is `null`.
+ */
+const senderName = /^[\w-]+(?:\.[\w-]+)+$/;
+
 /** @throws ProglogError `permission-denied` if the request comes from a page of another origin. */
-export function refuseOtherOrigin({ request, host }: Exchange, detail: string): void {
+export function refuseOtherOrigin({ request, host, isIngest }: Exchange, detail: string): void {
   const { origin, host: ownHost, "sec-fetch-site": site } = request.headers;
   // The browser itself says that the origin is the same. This header is correct even behind a proxy
   // that changes the Host header.
   if (site === "same-origin") return;
   // "none" means that the user typed the address, or opened a bookmark.
   if (origin === undefined && (site === undefined || site === "none")) return;
+  if (isIngest && site === undefined && senderName.test(origin ?? "")) return;
   if (origin !== undefined && host.options.allowedOrigins.includes(origin)) return;
   const originHost = /^https?:\/\/(.+)$/i.exec(origin ?? "")?.[1];
   if (originHost !== undefined && originHost.toLowerCase() === ownHost?.toLowerCase()) return;

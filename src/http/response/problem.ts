@@ -19,6 +19,8 @@ export interface ProblemOptions {
   readonly isRead: boolean;
   /** True if temporary failures get the status 503. Log shippers drop a batch after others. */
   readonly isIngest?: boolean;
+  /** True if a 401 asks for a password instead of a Bearer token. */
+  readonly asksForBasic?: boolean;
   /** For `not-leader`: the address on the leader to which the answer redirects. */
   readonly location?: string | undefined;
   /** The path of the records that the request is about; default `/Data`. */
@@ -40,7 +42,9 @@ export function problemAnswer(error: ProglogError, options: ProblemOptions): Pro
     const { dataPath = "/Data" } = options;
     headers["Location"] = `${dataPath}?offset=${String(Number(error.fields["offset"]))}`;
   }
-  if (error.code === "unauthenticated") headers["WWW-Authenticate"] = "Bearer";
+  if (error.code === "unauthenticated")
+    headers["WWW-Authenticate"] =
+      options.asksForBasic === true ? 'Basic realm="proglog"' : "Bearer";
   const isTemporary = error.retryable || error.http >= 500;
   const status = options.isIngest === true && isTemporary ? 503 : error.http;
   const retryAfter = retryAfterSeconds(error, status);

@@ -24,9 +24,11 @@ import { requireJobOptions } from "../request/job-options.js";
 import { invalid } from "../request/json-body.js";
 import { refuseQuery } from "../request/query.js";
 import { refuseOtherOrigin } from "../request/same-origin.js";
+import { mayBeEnvelope, warningFor } from "../request/unread-envelope.js";
 import { timestampText } from "../response/representation.js";
 import { isFromProxy } from "../request/proxy.js";
 import { retryDuringElection, withStoredHeaders } from "./ingest-retries.js";
+import type { Borrower } from "./lent-appends.js";
 import type { Route } from "./route-table.js";
 
 const location = {
@@ -47,7 +49,8 @@ const append: Route = {
     "Idempotency-Key if you, a library or a proxy may repeat the request. After a 500, a 504 or " +
     "no answer, the records may be in the log, and a repeat without the key adds them again. " +
     "With the parameter body, a JSON body isn't an Append either. The server then never " +
-    "redirects, waits up to 8 s for a leader, and answers every temporary failure with 503. " +
+    "redirects, retries for up to 8 s without storing anything twice, and answers every " +
+    "temporary failure with 503. " +
     "Any body may have Content-Encoding: gzip.",
   security: [{}, { token: [] }, { basic: [] }],
   parameters: [
@@ -100,9 +103,16 @@ const append: Route = {
   },
   responses: {
     200: {
-      description: "Appended by an earlier attempt, at this offset",
+      description: "Appended by an earlier attempt, at this offset. With status=200, any success",
       headers: location,
-      content: json(schema("DuplicateReceipt")),
+      content: json({
+        anyOf: [
+          schema("DuplicateReceipt"),
+          schema("AppendReceipt"),
+          schema("Uncommitted"),
+          schema("EmptyReceipt"),
+        ],
+      }),
     },
     201: { description: "Committed", headers: location, content: json(schema("AppendReceipt")) },
     202: {
@@ -226,10 +236,12 @@ async function serveAppend(
   if (exchange.isIngest) return serveIngest(exchange, slots);
   const parsed = await parseAppend(exchange);
   await prepare(exchange, parsed);
-  const { request } = parsed;
+  const { request, suspectBody } = parsed;
   const release = slots.take(request);
   try {
-    answerAppend(exchange, parsed, await produce(exchange, request, relay));
+    const answer = await produce(exchange, request, relay);
+    const warning = suspectBody && (await exchange.host.appendLane.run(warningFor(suspectBody)));
+    answerAppend(exchange, parsed, answer, { warning });
   } catch (error) {
     throw withAdvice(error, request.producer !== undefined);
   } finally {
@@ -241,6 +253,8 @@ async function serveAppend(
 async function serveIngest(exchange: Exchange, slots: AppendSlots): Promise<void> {
   const ingest = new IngestRequest(exchange);
   await ingest.body.receive();
+  const { clock, lentAppends } = exchange.host;
+  const borrower: Borrower = {};
   let release: (() => void) | undefined;
   let isRepeatable = false;
   try {
@@ -250,20 +264,30 @@ async function serveIngest(exchange: Exchange, slots: AppendSlots): Promise<void
     release = slots.take(request);
     const answer = await retryDuringElection(exchange, request, async (timeoutMs) => {
       // A gateway that reaches no member would search for longer than the sender waits.
-      if ((await waitFor(exchange.host.clock, exchange.findLog(true), { timeoutMs })) === "timeout")
+      if ((await waitFor(clock, exchange.findLog(true), { timeoutMs })) === "timeout")
         throw new ProglogError("unavailable", "No member has answered in time. Retry.");
       await prepare(exchange, parsed);
       if (request.records.length === 0) return undefined;
+      const { log, logId = 0, span } = exchange;
+      if (request.producer === undefined) {
+        const send = (one: AppendRequest) => produce(exchange, one, true, log);
+        // A group has only one span, so a traced append doesn't share one.
+        const isAlone = span !== undefined;
+        return lentAppends.send(borrower, { request, logId, timeoutMs, isAlone, produce: send });
+      }
+      lentAppends.flush();
       const send = (one: AppendRequest) => produce(exchange, { ...one, timeoutMs }, true);
       return send(request).catch(async (error: unknown) =>
         send(await withStoredHeaders(exchange, ingest, error)),
       );
     });
-    if (answer === undefined) exchange.send(204, {}, "");
-    else answerAppend(exchange, parsed, answer);
+    if (answer !== undefined) answerAppend(exchange, parsed, answer, { status: ingest.status });
+    else if (ingest.status === undefined) exchange.send(204, {}, "");
+    else exchange.sendJson(ingest.status, '{"count":0}');
   } catch (error) {
     throw withAdvice(error, isRepeatable);
   } finally {
+    lentAppends.leave(borrower);
     release?.();
     ingest.body.release();
   }
@@ -278,8 +302,13 @@ async function prepare(exchange: Exchange, parsed: ParsedAppend): Promise<void> 
   if (job !== undefined) exchange.scopeOf("write").check(job.log);
 }
 
-function produce(exchange: Exchange, given: AppendRequest, relay: boolean): Promise<AppendAnswer> {
-  const { log, span } = exchange;
+function produce(
+  exchange: Exchange,
+  given: AppendRequest,
+  relay: boolean,
+  log = exchange.log,
+): Promise<AppendAnswer> {
+  const { span } = exchange;
   const request = span === undefined ? given : { ...given, span };
   return waitsForReplication(request.writeConcern)
     ? exchange.patiently((signal) => log.produce(request, { relay, signal }))
@@ -328,7 +357,10 @@ async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
         "There is nothing to append, because the request has no body and no Content-Type.",
       );
     }
-    return parseRawAppend(body.bytes, { query: exchange.query, idempotencyKey: key }, options);
+    const { query } = exchange;
+    const parsed = parseRawAppend(body.bytes, { query, idempotencyKey: key }, options);
+    const isSuspect = query === "" && mayBeEnvelope(body.bytes, contentType);
+    return isSuspect ? { ...parsed, suspectBody: body.bytes } : parsed;
   };
   try {
     const isQuick = !body.isGzip && (!isJson || body.bytes.length <= smallBodyBytes);
@@ -366,13 +398,24 @@ function withAdvice(thrown: unknown, isRepeatable: boolean): unknown {
  */
 let latest = { timestampMs: NaN, timestamp: "" };
 
+interface AnswerOptions {
+  /** Replaces the status of every success. */
+  readonly status?: number | undefined;
+  readonly warning?: string | undefined;
+}
+
 /**
  * Answers with the records' offset and timestamp. If an earlier attempt has appended them, the
  * status is 200 and not 201, because this request has created nothing.
  */
-function answerAppend(exchange: Exchange, { isBatch }: ParsedAppend, answer: AppendAnswer): void {
+function answerAppend(
+  exchange: Exchange,
+  { isBatch }: ParsedAppend,
+  answer: AppendAnswer,
+  { status, warning }: AnswerOptions,
+): void {
   if (!isCommitted(answer)) {
-    exchange.sendJson(202, '{"committed":false}');
+    exchange.sendJson(status ?? 202, '{"committed":false}');
     return;
   }
   const offset = String(answer.offset);
@@ -383,8 +426,9 @@ function answerAppend(exchange: Exchange, { isBatch }: ParsedAppend, answer: App
   const { timestamp } = latest;
   const isDuplicate = answer.isDuplicate === true;
   const duplicate = isDuplicate ? ',"duplicate":true' : "";
-  const body = `{"offset":${offset}${count},"timestamp":"${timestamp}"${duplicate}}`;
-  exchange.sendJson(isDuplicate ? 200 : 201, body, {
+  const warned = warning === undefined ? "" : `,"warning":${JSON.stringify(warning)}`;
+  const body = `{"offset":${offset}${count},"timestamp":"${timestamp}"${duplicate}${warned}}`;
+  exchange.sendJson(status ?? (isDuplicate ? 200 : 201), body, {
     Location: `${exchange.dataPath}?offset=${offset}`,
   });
 }

@@ -2,8 +2,7 @@
  * Retries the append of an ingest request (ingest-request.ts) during an election, because its
  * sender may never retry. Also recognizes a sender's own redelivery (ADR-0114).
  *
- * Invariants: an append that may have been applied is repeated only if it has a producer or an
- * idempotency key. After such a try, no error claims that the append wasn't applied.
+ * Invariant: after a try that may have been applied, no error claims that the append wasn't.
  */
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -12,13 +11,12 @@ import { callWork } from "../../common/work-budget.js";
 import type { AppendRequest } from "../../service/api.js";
 import type { Exchange } from "../exchange.js";
 import type { IngestRequest } from "../request/ingest-request.js";
+import { tryMsMin } from "./lent-appends.js";
 
 /** GitHub waits 10 s for an answer. */
 const leaderWaitMsMax = 8000;
 const pauseMsMin = 50;
 const pauseMsMax = 400;
-/** A late try still gets this long, because a shorter one would only make the outcome unknown. */
-const tryMsMin = 500;
 /** Errors that a new leader ends. An overloaded server must not hold requests for longer. */
 const electionCodes: ReadonlySet<ErrorCode> = new Set([
   "not-leader",
@@ -29,10 +27,14 @@ const electionCodes: ReadonlySet<ErrorCode> = new Set([
   "outcome-unknown",
 ]);
 
-/** Calls `send` until it succeeds, the time is up, the sender disconnects or the server stops. */
+/**
+ * Calls `send` until it succeeds, the time is up, the sender disconnects or the server stops.
+ *
+ * @param send Must be safe to repeat, so the append needs a producer: its own, or a lent one.
+ */
 export async function retryDuringElection<Answer>(
   exchange: Exchange,
-  { producer, records, timeoutMs = leaderWaitMsMax }: AppendRequest,
+  { records, timeoutMs = leaderWaitMsMax }: AppendRequest,
   send: (timeoutMs: number) => Promise<Answer>,
 ): Promise<Answer> {
   const { clock, appendLane, isClosing } = exchange.host;
@@ -48,9 +50,8 @@ export async function retryDuringElection<Answer>(
       // These errors also settle what happened to the earlier tries.
       if (error.outcome === "applied" || error.code === "sequence-reused") throw error;
       if (error.outcome === "unknown") unknown = error;
-      const isSafe = unknown === undefined || producer !== undefined;
       const hasTime = clock.now() + pauseMs <= lastTryMs;
-      if (!isSafe || !hasTime || !electionCodes.has(error.code)) throw unknown ?? error;
+      if (!hasTime || !electionCodes.has(error.code)) throw unknown ?? error;
       await sleep(clock, pauseMs);
       // Thousands of requests may wait, and their tries must not delay the election.
       await appendLane.take(callWork + records.length / 4096);

@@ -49,12 +49,15 @@ export interface Answer {
   readonly headers?: object;
 }
 
+const dataAdvice = "To append a record, use POST /Data. To read records, use GET /Data.";
+
 /** The path doesn't support the method; `allow` lists the methods that it supports. */
 export class MethodNotAllowedError extends ProglogError {
   readonly allow: string;
 
-  constructor(allow: string) {
-    super("method-not-allowed", `This path only supports ${allow}.`, { outcome: null });
+  constructor(allow: string, path: string) {
+    const advice = path === "/" ? ` ${dataAdvice}` : "";
+    super("method-not-allowed", `This path only supports ${allow}.${advice}`, { outcome: null });
     this.allow = allow;
   }
 }
@@ -124,7 +127,7 @@ function routeOf(methods: RoutesByMethod, exchange: Exchange): Route {
   const route = methods.get(exchange.isHead ? "GET" : (exchange.request.method ?? "GET"));
   if (route !== undefined) return route;
   const allowed = [...methods.keys()].map((name) => (name === "GET" ? "GET, HEAD" : name));
-  throw new MethodNotAllowedError(allowed.join(", "));
+  throw new MethodNotAllowedError(allowed.join(", "), exchange.path);
 }
 
 function decodeSegment(segment: string): string {
@@ -142,6 +145,6 @@ function decodeSegment(segment: string): string {
 function notFound(): ProglogError {
   return new ProglogError(
     "not-found",
-    "There is nothing at this path; /openapi.json lists all paths.",
+    `There is nothing at this path; /openapi.json lists all paths. ${dataAdvice}`,
   );
 }

@@ -1,0 +1,252 @@
+/**
+ * Sends the appends of ingest requests that have no producer of their own. Each borrows one from
+ * the server (producer-pool.ts), so that it can be sent again after an unknown outcome (ADR-0114).
+ *
+ * Appends that arrive in the same turn of the event loop, or that wait for a producer together,
+ * form a group. A group is one append with one sequence. So a few producers serve any number of
+ * requests, and the leader gets no more messages than it would without producers.
+ *
+ * Invariants:
+ * - A group that may be in the log keeps its records and its sequence. Each of its members has been
+ *   told that the outcome is unknown.
+ * - A group whose first try wasn't applied is never sent again. Its members join new groups.
+ * - The appends of a lane are first sent in the order of their arrival.
+ * - No answer or error reveals the producer, because the sender's own retry gets another one.
+ */
+import { canJoin, perMessageMax } from "../../common/api/append-batching.js";
+import { present } from "../../common/assert.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import { countRecords } from "../../common/record.js";
+import { isCommitted, waitsForReplication } from "../../service/api.js";
+import type { AppendAnswer, AppendRequest } from "../../service/api.js";
+import { laneKeyOf, ProducerPool } from "./producer-pool.js";
+import type { LaneName, Loan } from "./producer-pool.js";
+
+/** A late try still gets this long, because a shorter one would only make the outcome unknown. */
+export const tryMsMin = 500;
+/** Errors that one append can cause for its whole group. */
+const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
+
+/** One try of a request. */
+export interface Attempt {
+  readonly request: AppendRequest;
+  readonly logId: number;
+  readonly timeoutMs: number;
+  /** True if the append must have a group of its own. */
+  readonly isAlone: boolean;
+  /** Sends an append to the log with the id `logId`. */
+  readonly produce: (request: AppendRequest) => Promise<AppendAnswer>;
+}
+
+/** What is kept between the tries of a request. The request must end with `LentAppends.leave`. */
+export interface Borrower {
+  member?: Member | undefined;
+}
+
+interface Member {
+  readonly attempt: Attempt;
+  readonly deadlineMs: number;
+  /** Hands over the first try of the member's group. */
+  readonly start: (answer: Promise<AppendAnswer>) => void;
+  /** Ends the wait for a producer. */
+  readonly timer: Timer;
+  group?: Group;
+}
+
+interface LentAppendsParts {
+  readonly clock: Clock;
+  readonly random: Random;
+  /** A position that the cluster has reached, if one is known. */
+  readonly position: () => number | undefined;
+}
+
+export class LentAppends {
+  readonly #parts: LentAppendsParts;
+  readonly #pool: ProducerPool;
+  /** The appends without a group, by lane. `AppendSlots` limits their number. */
+  readonly #lines = new Map<number, { readonly lane: LaneName; readonly members: Set<Member> }>();
+  #isDue = false;
+
+  constructor(parts: LentAppendsParts) {
+    this.#parts = parts;
+    this.#pool = new ProducerPool(parts.clock, parts.random);
+  }
+
+  /**
+   * Makes one try. A call with the same borrower after a failure never stores the records twice.
+   *
+   * @throws ProglogError those of `produce`; `unavailable` if no producer became free in time.
+   */
+  async send(borrower: Borrower, attempt: Attempt): Promise<AppendAnswer> {
+    try {
+      const answer = await (borrower.member?.group?.send() ?? this.#join(borrower, attempt));
+      const member = present(borrower.member, "an append that was sent is a member");
+      return present(member.group, "it has a group").shareOf(member, answer);
+    } catch (error) {
+      const group = borrower.member?.group;
+      if (group?.mayBeApplied === true) throw error;
+      this.leave(borrower);
+      const mayBeOthers = error instanceof ProglogError && ownFaults.has(error.code);
+      if (!mayBeOthers || group?.isShared !== true) throw error;
+      return this.send(borrower, { ...attempt, isAlone: true });
+    }
+  }
+
+  /** Ends a request's membership. The last member of a group gives the producer back. */
+  leave(borrower: Borrower): void {
+    const { member } = borrower;
+    borrower.member = undefined;
+    if (member?.group?.remove(member) === "empty") this.#flushSoon();
+  }
+
+  /** Sends the appends that can get a producer now, so that another append doesn't pass them. */
+  flush(): void {
+    for (const [key, { lane, members }] of this.#lines) {
+      while (members.size > 0) {
+        const loan = this.#pool.lend(lane);
+        if (loan === undefined) break;
+        new Group(takeJoinable(members), loan, this.#parts).start();
+      }
+      if (members.size === 0) this.#lines.delete(key);
+    }
+  }
+
+  #flushSoon(): void {
+    if (this.#isDue || this.#lines.size === 0) return;
+    this.#isDue = true;
+    this.#parts.clock.defer(() => {
+      this.#isDue = false;
+      this.flush();
+    });
+  }
+
+  /** Waits for a group, and then for the answer to the group's first try. */
+  #join(borrower: Borrower, attempt: Attempt): Promise<AppendAnswer> {
+    const { clock } = this.#parts;
+    const { logId: log, request, timeoutMs } = attempt;
+    const lane = { log, waitsForReplication: waitsForReplication(request.writeConcern) };
+    const line = this.#lines.get(laneKeyOf(lane)) ?? { lane, members: new Set<Member>() };
+    this.#lines.set(laneKeyOf(lane), line);
+    return new Promise((start, reject) => {
+      const timer = clock.setTimer(timeoutMs, () => {
+        line.members.delete(member);
+        const detail = "Nothing was appended, because earlier appends are still waiting. Retry.";
+        reject(new ProglogError("unavailable", detail));
+      });
+      const member: Member = { attempt, deadlineMs: clock.now() + timeoutMs, start, timer };
+      borrower.member = member;
+      line.members.add(member);
+      this.#flushSoon();
+    });
+  }
+}
+
+/** Removes the first member of a line, and those after it that may join it. */
+function takeJoinable(line: Set<Member>): Member[] {
+  const taken: Member[] = [];
+  let bytes = 0;
+  for (const member of line) {
+    const { request, isAlone } = member.attempt;
+    const first = taken[0]?.attempt;
+    bytes += request.records.length;
+    const isFull = taken.length >= perMessageMax.count || bytes > perMessageMax.bytes;
+    if (first && (isFull || isAlone || first.isAlone || !canJoin(first.request, request))) break;
+    taken.push(member);
+    line.delete(member);
+  }
+  return taken;
+}
+
+/** Appends that are sent as one, under one sequence. */
+class Group {
+  readonly isShared: boolean;
+  /** True once a try has failed without proof that it wasn't applied. */
+  mayBeApplied = false;
+  /** The members that still wait, and where their records are in the group. */
+  readonly #members = new Map<Member, { readonly first: number; readonly count: number }>();
+  readonly #attempt: Attempt;
+  readonly #records: Buffer;
+  readonly #loan: Loan;
+  readonly #clock: Clock;
+  /** A position before the first try. */
+  readonly #since: number | undefined;
+  /** The try that is in flight, or that has settled the outcome. */
+  #answer: Promise<AppendAnswer> | undefined;
+
+  constructor(members: readonly Member[], loan: Loan, { clock, position }: LentAppendsParts) {
+    this.isShared = members.length > 1;
+    this.#attempt = present(members[0], "a group has a member").attempt;
+    this.#records = this.isShared
+      ? Buffer.concat(members.map(({ attempt }) => attempt.request.records))
+      : this.#attempt.request.records;
+    this.#loan = loan;
+    this.#clock = clock;
+    this.#since = position();
+    let first = 0;
+    for (const member of members) {
+      const count = countRecords(member.attempt.request.records, Number.MAX_SAFE_INTEGER);
+      this.#members.set(member, { first, count });
+      first += count;
+    }
+  }
+
+  /** Makes the first try, whose result every member gets. */
+  start(): void {
+    const answer = this.send();
+    for (const member of this.#members.keys()) {
+      member.timer.cancel();
+      member.group = this;
+      member.start(answer);
+    }
+  }
+
+  /** Members that call this at about the same time share a try. */
+  send(): Promise<AppendAnswer> {
+    this.#answer ??= this.#try().catch((error: unknown) => {
+      this.mayBeApplied ||= !(error instanceof ProglogError) || error.outcome !== "not_applied";
+      if (this.mayBeApplied) this.#answer = undefined;
+      throw withoutProducer(error);
+    });
+    return this.#answer;
+  }
+
+  async #try(): Promise<AppendAnswer> {
+    const { request, produce } = this.#attempt;
+    let deadlineMs = Infinity;
+    for (const member of this.#members.keys()) deadlineMs = Math.min(deadlineMs, member.deadlineMs);
+    const leftMs = Math.max(tryMsMin, Math.ceil(deadlineMs - this.#clock.now()));
+    const timeoutMs = Math.min(leftMs, request.timeoutMs ?? Infinity);
+    // With `since`, a cluster that has forgotten the producer refuses the repeat. The first try has
+    // none, because it can't be a repeat, and an outdated position could get it refused.
+    const lent = this.#loan.producer;
+    const producer = this.mayBeApplied ? { ...lent, since: this.#since } : lent;
+    return produce({ ...request, records: this.#records, producer, timeoutMs });
+  }
+
+  /** A member's part of the answer. It's never a duplicate, because the sender has asked once. */
+  shareOf(member: Member, answer: AppendAnswer): AppendAnswer {
+    if (!isCommitted(answer)) return answer;
+    const { first, count } = present(this.#members.get(member), "the member hasn't left");
+    return { offset: answer.offset + first, count, timestampMs: answer.timestampMs };
+  }
+
+  remove(member: Member): "empty" | "in-use" {
+    this.#members.delete(member);
+    if (this.#members.size > 0) return "in-use";
+    this.#loan.giveBack();
+    return "empty";
+  }
+}
+
+/** Turns an error into the one that an append without a producer would get. */
+function withoutProducer(error: unknown): unknown {
+  if (!(error instanceof ProglogError)) return error;
+  const isAboutSequence = error.code === "sequence-too-old" || error.code === "sequence-reused";
+  if (!isAboutSequence && error.code !== "outcome-unknown") return error;
+  const detail = isAboutSequence
+    ? "The cluster can no longer tell whether it has applied the append."
+    : error.message;
+  return new ProglogError("outcome-unknown", detail, { retryable: false, cause: error });
+}
