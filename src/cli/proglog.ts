@@ -5,7 +5,7 @@
  * This module runs on import. It loads the client only to talk to a cluster, so that `--help`,
  * usage errors and completions are fast.
  */
-import { readFileSync } from "node:fs";
+import { fstatSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { isatty } from "node:tty";
 
@@ -46,6 +46,10 @@ const context: ProglogContext = {
   // A getter, because merely reading `process.stdin` can open it.
   get stdin() {
     return process.stdin;
+  },
+  isInputPiped: () => {
+    const input = fstatSync(0);
+    return !input.isFile() && !input.isCharacterDevice();
   },
   ...standardOutput(),
   terminals: { stdin: isatty(0), stderr: isatty(2) },

@@ -243,12 +243,16 @@ async function runChosen({ run, connection }: Chosen, context: ProglogContext): 
   const { TRACEPARENT: traceparent, TRACESTATE: tracestate } = context.env;
   const stop = context.listenForStop();
   const stopping = new AbortController();
+  const exiting = new AbortController();
   const output = new Output(stdout, clock);
   void stop.asked.then((name) => {
     stopping.abort(new Error(`stopped by ${name}`));
     output.stop();
   });
-  void stop.forced.then(() => context.exit(exitCodes.interrupted));
+  void stop.forced.then(() => {
+    exiting.abort();
+    context.exit(exitCodes.interrupted);
+  });
   let client: Client | undefined;
   try {
     client = await context.connect({
@@ -276,6 +280,7 @@ async function runChosen({ run, connection }: Chosen, context: ProglogContext): 
       timeoutMs,
       context,
       stopping: stopping.signal,
+      exiting: exiting.signal,
     };
     const code = await run(session);
     await output.flush();

@@ -30,6 +30,8 @@ export interface Session {
   readonly timeoutMs: number;
   /** Aborts at the first signal. */
   readonly stopping: AbortSignal;
+  /** Aborts at the second signal. The process ends as soon as the listeners have returned. */
+  readonly exiting: AbortSignal;
   readonly context: ProglogContext;
 }
 

@@ -18,6 +18,8 @@ export interface ProglogContext extends StandardOutput {
   readonly clock: Clock;
   readonly random: Random;
   readonly stdin: Readable;
+  /** True if standard input comes from another program, and not from a file or a terminal. */
+  readonly isInputPiped?: () => boolean;
   /** Whether standard input and standard error are terminals. */
   readonly terminals: { readonly stdin: boolean; readonly stderr: boolean };
   /** Prints a line on standard error, with the prefix `proglog: `. */

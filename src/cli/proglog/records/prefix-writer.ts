@@ -21,6 +21,8 @@ const recordFaults: readonly string[] = ["record-too-large", "invalid-request"];
 
 export class PrefixWriter<Item> {
   failure: Failure | undefined;
+  /** The numbers of the first and last line of the batch that waits for its answer. */
+  inFlight: Pick<Failure, "first" | "last"> | undefined;
   readonly #countMax: number;
   readonly #append: (items: readonly Item[]) => Promise<void>;
   readonly #onFailure: () => void;
@@ -74,6 +76,8 @@ export class PrefixWriter<Item> {
   /** Halves a refused batch, so that the records before the refused one are stored. */
   async #write(items: readonly Item[], numbers: readonly number[]): Promise<void> {
     if (this.failure !== undefined) return;
+    const lines = { first: numbers[0] ?? 0, last: numbers.at(-1) ?? 0 };
+    this.inFlight = lines;
     try {
       await this.#append(items);
     } catch (error) {
@@ -84,8 +88,10 @@ export class PrefixWriter<Item> {
         await this.#write(items.slice(half), numbers.slice(half));
         return;
       }
-      this.failure = { first: numbers[0] ?? 0, last: numbers.at(-1) ?? 0, error };
+      this.failure = { ...lines, error };
       this.#onFailure();
+    } finally {
+      this.inFlight = undefined;
     }
   }
 }

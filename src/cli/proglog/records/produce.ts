@@ -8,6 +8,8 @@ import type { Argv } from "yargs";
 
 import type { Delay } from "../../../client/core/queues/delay.js";
 import type { AddedJob } from "../../../client/core/queues/job-producer.js";
+import { onAbort } from "../../../common/abort.js";
+import type { Timer } from "../../../common/clock.js";
 import { UsageError } from "../../../common/usage-error.js";
 import type { ClientLog } from "../../../client/grpc/client-log.js";
 import type { Receipt } from "../../../client/grpc/produce/producer.js";
@@ -41,6 +43,7 @@ import { warnOfPartitions } from "./partitions.js";
 import { PrefixWriter } from "./prefix-writer.js";
 import type { Failure } from "./prefix-writer.js";
 import { contentOfLine } from "./record-line.js";
+import { StoppableInput } from "./stoppable-input.js";
 
 /** Maximum number of records that wait for an answer. */
 const batchCountMax = 4096;
@@ -48,6 +51,8 @@ const batchCountMax = 4096;
 const lineBytesMax = 4 * 1024 * 1024;
 /** The same with `--records`. A record may have 16 MiB, and JSON can need 6 bytes for each. */
 const recordLineBytesMax = 128 * 1024 * 1024;
+/** If the command still runs this long after a signal, it says why. */
+const noticeMs = 1000;
 /** The flags that say what a line of `--records` says itself. */
 const contentFlags = ["key", "header", "delay", "priority", "attempts", "backoff", "unique"];
 
@@ -172,8 +177,7 @@ class Production {
   /** The line that was refused, or couldn't be read, before it was sent. */
   #badInput: Failure | undefined;
   #isHinted = false;
-  /** Stops reading standard input, even while no line arrives. */
-  #stopReading: (() => void) | undefined;
+  #input: StoppableInput | undefined;
 
   constructor(plan: ProducePlan, session: Session) {
     this.#plan = plan;
@@ -183,24 +187,55 @@ class Production {
     this.#writer = new PrefixWriter({
       countMax: plan.expectedOffset === undefined ? batchCountMax : 1,
       append: async (records) => this.#store(records),
-      onFailure: () => this.#stopReading?.(),
+      onFailure: () => this.#input?.cut(),
     });
   }
 
   async run(): Promise<number> {
-    const { context, output, logName } = this.#session;
-    const { client, stopping, timeoutMs } = this.#session;
-    // Before reading any input, check that a node answers and that the log exists. Otherwise, the
-    // command would consume input that it can't append.
+    const { context, stopping, exiting } = this.#session;
+    const progress = new Progress(context, () => {
+      return `${this.#stored.count} records acknowledged`;
+    });
+    let notice: Timer | undefined;
+    const forgetStop = onAbort(stopping, () => {
+      notice = context.clock.setTimer(noticeMs, () => {
+        progress.hide();
+        context.complain("Finishing the last records. A second signal stops at once.");
+      });
+    });
+    const forgetExit = onAbort(exiting, () => {
+      progress.stop();
+      this.#conclude();
+    });
+    try {
+      await this.#checkLog();
+      await this.#appendAll(progress);
+    } catch (error) {
+      if (!stopping.aborted || error !== stopping.reason) throw error;
+    } finally {
+      forgetStop();
+      forgetExit();
+      notice?.cancel();
+    }
+    return this.#conclude();
+  }
+
+  /**
+   * Checks that a node answers and that the log exists. Otherwise, the command would consume input
+   * that it can't append.
+   */
+  async #checkLog(): Promise<void> {
+    const { client, stopping, timeoutMs, logName } = this.#session;
     await client.status({ timeoutMs, signal: stopping });
     if (this.#log !== client) await this.#log.endOffset({ timeoutMs, signal: stopping });
     const advice = `These records go to partition 0; --log ${logName}~1 names the next one.`;
     await warnOfPartitions(this.#session, advice);
+  }
+
+  async #appendAll(progress: Progress): Promise<void> {
+    const { context, output } = this.#session;
     const isInputTyped = this.#isFromInput && context.terminals.stdin;
     if (isInputTyped) context.complain("Type one record on each line. Ctrl-D ends the input.");
-    const progress = new Progress(context, () => {
-      return `${this.#stored.count} records acknowledged`;
-    });
     if (this.#isFromInput && !isInputTyped) progress.start();
     try {
       await this.#handIn();
@@ -209,7 +244,6 @@ class Production {
       progress.stop();
     }
     await output.flush();
-    return this.#conclude();
   }
 
   /** Sends records as fast as they are acknowledged. Returns early if one fails. */
@@ -265,7 +299,7 @@ class Production {
   }
 
   get #isOver(): boolean {
-    return this.#isStopped || this.#writer.failure !== undefined;
+    return (this.#input?.isCut ?? this.#isStopped) || this.#writer.failure !== undefined;
   }
 
   async *#sources(): AsyncGenerator<readonly (string | Buffer)[], void, undefined> {
@@ -273,15 +307,11 @@ class Production {
       yield this.#plan.values;
       return;
     }
-    const { context, stopping } = this.#session;
-    const { stdin } = context;
-    const stop = (): void => void stdin.destroy();
-    this.#stopReading = stop;
-    stopping.addEventListener("abort", stop, { once: true });
-    if (stopping.aborted) stop();
+    this.#input = new StoppableInput(this.#session.context, this.#session.stopping);
+    const chunks = this.#input.chunks();
     yield* this.#plan.areRecords
-      ? linesOf(asUtf8(stdin), recordLineBytesMax)
-      : linesOf(unlessUtf16(stdin), lineBytesMax);
+      ? linesOf(asUtf8(chunks), recordLineBytesMax)
+      : linesOf(unlessUtf16(chunks), lineBytesMax);
   }
 
   async #store(records: readonly RecordInput[]): Promise<void> {
@@ -342,9 +372,14 @@ class Production {
   /** Prints what happened to all records, and returns the exit code. */
   #conclude(): number {
     const { complain } = this.#session.context;
+    const { inFlight } = this.#writer;
     const failure = this.#writer.failure ?? this.#badInput;
     const what = this.#isFromInput ? "line" : "value";
     const acknowledged = this.#storedText();
+    if (inFlight !== undefined) {
+      complain(`Stopped by a second signal: ${acknowledged}; ${doubtText(inFlight, what)}`);
+      return exitCodes.interrupted;
+    }
     if (failure === undefined) {
       if (this.#isStopped) {
         const next = `Continue at ${what} ${this.#number + 1}.`;
@@ -376,9 +411,12 @@ function isInDoubt({ error }: Failure): boolean {
 
 /** Says what happened to the input from the failure on, and where to continue. */
 function restText(failure: Failure, what: "line" | "value"): string {
-  const { first, last } = failure;
-  if (!isInDoubt(failure))
-    return `nothing from ${what} ${first} on was stored. Continue at ${what} ${first}.`;
+  if (isInDoubt(failure)) return doubtText(failure, what);
+  return `nothing from ${what} ${failure.first} on was stored. Continue at ${what} ${failure.first}.`;
+}
+
+/** The same for a batch without an answer. */
+function doubtText({ first, last }: Omit<Failure, "error">, what: "line" | "value"): string {
   const doubt =
     first === last
       ? `${what} ${first} may be in the log`
