@@ -37,7 +37,7 @@ function needPackages(context: TestContext): void {
 }
 
 describe.each(["follower", "gateway"] as const)("through a %s", (kind) => {
-  test.for(["events.ndjson", "--value-json", "pino-http-send", "winston", "cloudevents"])(
+  test.for(["events.ndjson", "pino-http-send", "winston", "cloudevents"])(
     "the example with %s stores each event as JSON",
     async (word, context) => {
       needPackages(context);
@@ -79,6 +79,16 @@ describe.each(["follower", "gateway"] as const)("through a %s", (kind) => {
   );
 });
 
+test("the pipe from pino outlasts a line of plain text", async (context) => {
+  needPackages(context);
+  const from = await site.client.log("app-logs").endOffset();
+  const text = site.addressed(example("| proglog produce"));
+  await site.run(text.replace("node app.mjs", "(echo Listening; node app.mjs)"));
+  const [plain, ...events] = await site.records("app-logs", from);
+  expect(plain?.text()).toBe("Listening");
+  expect(events.map((one) => one.json())).toMatchObject([{ user: "ada" }, { user: "bob" }]);
+});
+
 test("a provider's token writes only its log, and a redelivery is stored once", async () => {
   const command = site.addressed(example("x-github-delivery: 1"), await site.urlOf("follower"));
   expect(await site.run(command)).toMatch(/^\{"offset":\d+,"timestamp":"[^"]+"\}$/);
@@ -105,9 +115,9 @@ test("behind the proxy, a worker that is an hour late accepts only signed webhoo
   const url = await startProxy();
   const body = `${JSON.stringify({ id: "evt_1", object: "event", action: "geöffnet" }, null, 2)}\n`;
   const sign = (text: string) => createHmac("sha256", "secret").update(text).digest("hex");
-  const post = async (path: string, own: Record<string, string>) => {
+  const post = async (path: string, own: Record<string, string>, text = body) => {
     const headers = { "content-type": "application/json", ...own };
-    return (await ask(`${url}${path}`, { method: "POST", headers, body })).status;
+    return (await ask(`${url}${path}`, { method: "POST", headers, body: text })).status;
   };
   const github = async (id: string, signed: string) =>
     post("/github?delayMs=999999", {
@@ -116,11 +126,17 @@ test("behind the proxy, a worker that is an hour late accepts only signed webhoo
       "x-hub-signature-256": `sha256=${sign(signed)}`,
     });
   expect([await github("forged", ""), await github("real", body)]).toEqual([201, 201]);
-  // A replay of an old request, a delivery, and a redelivery.
-  for (const ageSeconds of [900, 10, 0]) {
+  const thin = JSON.stringify({ id: "evt_2", object: "v2.core.event" });
+  // A replay of an old request, a delivery, a redelivery, and a thin event.
+  for (const [ageSeconds, text] of [
+    [900, body],
+    [10, body],
+    [0, body],
+    [0, thin],
+  ] as const) {
     const time = Math.floor(Date.now() / 1000) - ageSeconds;
-    const signature = `t=${time},v1=${sign(`${time}.${body}`)}`;
-    expect(await post("/stripe", { "stripe-signature": signature })).toBe(201);
+    const signature = `t=${time},v1=${sign(`${time}.${text}`)}`;
+    expect(await post("/stripe", { "stripe-signature": signature }, text)).toBe(201);
   }
   expect([await post("/Data", {}), (await ask(`${url}/github`)).status]).toEqual([404, 405]);
 
@@ -130,11 +146,19 @@ test("behind the proxy, a worker that is an hour late accepts only signed webhoo
   const printed = site.start(process.execPath, ["worker.mjs"], env);
   await expect.poll(printed, patiently).toBe("GitHub: real geöffnet\n");
   const queue = site.client.log("stripe").queue("handlers");
-  const jobs = async () => Promise.all([0, 1, 2].map(async (offset) => queue.job(offset)));
+  const jobs = async () => Promise.all([0, 1, 2, 3].map(async (offset) => queue.job(offset)));
   await expect
     .poll(jobs, patiently)
-    .toMatchObject([{ state: "dead" }, { outcome: "done" }, { outcome: "done" }]);
-  expect((await site.records("stripe-events")).map(({ key }) => key)).toEqual(["evt_1"]);
+    .toMatchObject([
+      { state: "dead" },
+      { outcome: "done" },
+      { outcome: "done" },
+      { outcome: "done" },
+    ]);
+  expect((await site.records("stripe-events")).map(({ key }) => key).sort()).toEqual([
+    "evt_1",
+    "evt_2",
+  ]);
 });
 
 function startSyslogNg(name: string, url: string): void {
@@ -146,12 +170,13 @@ function startSyslogNg(name: string, url: string): void {
   site.start(syslogNg, ["--foreground", "--stderr", "--no-caps", ...files]);
 }
 
-test("if the leader is killed, syslog-ng loses no line, and each webhook is stored once", async (context) => {
+test("if the leader is killed, syslog-ng loses no line, and each webhook is stored once, even without an id", async (context) => {
   skipWithout(context, "syslog", existsSync(syslogNg) ? undefined : "syslog-ng isn't installed");
   const leader = await site.cluster.leader();
   const urls = { follower: await site.urlOf("follower"), gateway: await site.urlOf("gateway") };
   const from = await site.client.log("app-logs").endOffset();
   await site.client.createLog("hooks");
+  await site.client.createLog("events");
   for (const [name, url] of Object.entries(urls)) startSyslogNg(name, url);
   const ids: string[] = [];
   const answers: ReturnType<typeof ask>[] = [];
@@ -164,6 +189,7 @@ test("if the leader is killed, syslog-ng loses no line, and each webhook is stor
         const request = { method: "POST", headers: { ...bearer("write"), id }, body: id };
         const target = `${url}/logs/hooks/data?body=raw&idempotencyHeader=id`;
         answers.push(ask(target, { ...request, follow: false }));
+        answers.push(ask(`${url}/logs/events/data?body=raw`, { ...request, follow: false }));
       }
       await briefly(15);
     }
@@ -180,6 +206,7 @@ test("if the leader is killed, syslog-ng loses no line, and each webhook is stor
   await leader.kill9();
   await send();
   expect((await Promise.all(answers)).filter(({ status }) => status >= 300)).toEqual([]);
-  expect((await site.records("hooks")).map((one) => one.text()).sort()).toEqual(ids.toSorted());
+  for (const log of ["hooks", "events"])
+    expect((await site.records(log)).map((one) => one.text()).sort()).toEqual(ids.toSorted());
   await expect.poll(lines, patiently).toEqual(new Set(ids));
 });

@@ -64,6 +64,46 @@ test.each([
   expect(gateway.node.requests).toEqual([]);
 });
 
+test.each([
+  ["raw", "a", { offset: 0 }],
+  ["raw&w=1", "a", { committed: false }],
+  ["array", "[]", { count: 0 }],
+])("with status=200, body=%s answers 200 for %s", async (mode, body, receipt) => {
+  const answer = await post(await startGateway(), `status=200&body=${mode}`, body);
+  expect([answer.status, await jsonOf(answer)]).toMatchObject([200, receipt]);
+});
+
+test.each([
+  ["body=raw", { "content-encoding": "UTF-8" }, 201],
+  ["body=lines", { "content-encoding": "" }, 201],
+  ["body=raw", { origin: "emitter.example.com" }, 201],
+  ["body=raw", { origin: "emitter.example.com", "sec-fetch-site": "cross-site" }, 403],
+  ["body=raw", { origin: "null" }, 403],
+  ["", { origin: "emitter.example.com" }, 403],
+])("?%s with the headers %j gets %i", async (query, headers, status) => {
+  const gateway = await startGateway();
+  const answer = await send(gateway, `/Data?${query}`, { method: "POST", headers, body: "a" });
+  expect([answer.status, valuesOf(gateway)]).toEqual([status, status === 201 ? ["a"] : []]);
+});
+
+test("a sender's own repeat is a new append, and uses the same producer", async () => {
+  const gateway = await startGateway();
+  for (const offset of [0, 1])
+    expect(await jsonOf(await post(gateway, "body=raw", "a"))).toMatchObject({ offset });
+  expect(new Set(gateway.node.requests.map(({ producer }) => producer?.id)).size).toBe(1);
+});
+
+test("pipelined appends keep their order if only some have an idempotency key", async () => {
+  const gateway = await startGateway();
+  const values = ["a", "b", "c", "d"];
+  const texts = values.map((value, nth) => {
+    const key = nth % 2 === 0 ? "" : `Idempotency-Key: ${value}\r\n`;
+    return `POST /Data?body=raw HTTP/1.1\r\nHost: a\r\n${key}Content-Length: 1\r\n\r\n${value}`;
+  });
+  new RawClient(gateway.port).send(texts.join(""));
+  await expect.poll(() => valuesOf(gateway)).toEqual(values);
+});
+
 const teaching = /^[^.]*"message".*\?body=raw[^.]*\.$/;
 
 test.each<[string, number, RegExp, (string | Buffer)?, object?]>([
@@ -71,6 +111,10 @@ test.each<[string, number, RegExp, (string | Buffer)?, object?]>([
   ["", 400, teaching, "[1]"],
   ["", 400, teaching, "{}"],
   ["body=json", 400, /raw, lines or array/],
+  ["status=200", 400, /body=raw/],
+  ["body=raw&status=201", 400, /only be 200/],
+  ["body=raw&status=", 400, /only be 200/],
+  ["body=raw", 415, /Content-Encoding/, "a", { "content-encoding": "br" }],
   ["keepHeaders=a", 400, /body=raw/],
   ["body=raw&keepHeaders=a,Authorization", 400, /secret/],
   ["body=raw&keepHeaders=proxy-authorization", 400, /secret/],
@@ -188,12 +232,14 @@ test("Basic authentication works only for appends with body, and not for other o
   expect(await ask("/Data?body=raw", tokenOf("write"))).toBe(201);
   expect(await ask("/Data?body=raw", tokenOf("read"))).toBe(403);
   expect(await ask("/Data?body=raw", tokenOf("write"), { origin: "https://b.example" })).toBe(403);
-  expect(await ask("/Data?body=raw", "wrong")).toBe("Bearer");
+  expect(await ask("/Data?body=raw", "wrong")).toBe('Basic realm="proglog"');
+  for (const browser of [{ origin: gateway.url }, { "sec-fetch-site": "same-origin" }])
+    expect(await ask("/Data?body=raw", "wrong", browser)).toBe("Bearer");
   expect(await ask("/Data", tokenOf("write"))).toBe("Bearer");
   expect(await ask("/cluster/leader?body=raw", tokenOf("admin"))).toBe("Bearer");
 });
 
-test.each(["overloaded", "disk-full", "outcome-unknown", "write-concern-timeout"] as const)(
+test.each(["overloaded", "disk-full", "write-concern-timeout"] as const)(
   "%s gets 503 after one try",
   async (code) => {
     const gateway = await startGateway();
@@ -261,6 +307,30 @@ describe("without a leader", () => {
     await pass(8100);
     await expectProblem(await answer, 503, "outcome-unknown");
     expect(node.requests.length).toBeGreaterThan(10);
+  });
+
+  test("an append without a key is repeated too, and answered like a first one", async () => {
+    const { gateway, node, pass } = await start();
+    node.errors.push(lost);
+    const answer = post(gateway, "body=raw", "a");
+    await pass(1000);
+    node.lead();
+    // The first try was applied after all.
+    await node.produce(node.requests[0] ?? expect.unreachable());
+    await pass(1000);
+    expect([(await answer).status, valuesOf(gateway)]).toEqual([201, ["a"]]);
+    expect(await jsonOf(await answer)).not.toHaveProperty("duplicate");
+  });
+
+  test("without a key, an unknown outcome doesn't invite the sender to repeat it", async () => {
+    const { gateway, node, pass } = await start();
+    node.errors.push(new ProglogError("outcome-unknown", "No answer came.", { retryable: true }));
+    const answer = post(gateway, "body=raw", "a");
+    await pass(8100);
+    expect(await expectProblem(await answer, 503, "outcome-unknown")).toMatchObject({
+      retryable: false,
+      detail: expect.stringContaining("Don't repeat it blindly") as string,
+    });
   });
 
   test("a sender that disconnects isn't retried for", async () => {

@@ -1,0 +1,204 @@
+/** Appends with a lent producer: stored once, answered truthfully, and with few producers. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+
+import { ProglogError } from "../../../src/common/errors.js";
+import {
+  countRecords,
+  decodeRecord,
+  encodeRecords,
+  recordPosition,
+} from "../../../src/common/record.js";
+import { systemRandom } from "../../../src/common/system.js";
+import { LentAppends } from "../../../src/http/routes/lent-appends.js";
+import type { Attempt, Borrower } from "../../../src/http/routes/lent-appends.js";
+import { ProducerPool } from "../../../src/http/routes/producer-pool.js";
+import type { AppendAnswer, AppendRequest } from "../../../src/service/api.js";
+import { certaintyMs, Producers } from "../../../src/state-machine/producers.js";
+import { ManualClock } from "../client/manual-clock.js";
+
+const lost = new ProglogError("outcome-unknown", "No answer came.", { retryable: true });
+const refused = new ProglogError("no-leader", "An election is under way.");
+
+/** A server, and a leader whose answers the test gives. */
+function start() {
+  const clock = new ManualClock();
+  const producers = new Producers([], clock);
+  const stored: string[] = [];
+  const appends = new LentAppends({ clock, random: systemRandom, position: () => stored.length });
+  const sent: {
+    request: AppendRequest;
+    resolve: (answer: AppendAnswer) => void;
+    reject: (error: Error) => void;
+  }[] = [];
+  const produce = (request: AppendRequest) =>
+    new Promise<AppendAnswer>((resolve, reject) => sent.push({ request, resolve, reject }));
+  const apply = ({ records, producer = expect.unreachable() }: AppendRequest) => {
+    const verdict = producers.find(producer);
+    if (verdict === "too-old") return undefined;
+    if (verdict !== "new") return { ...verdict, isDuplicate: true as const };
+    const count = countRecords(records, Infinity);
+    const receipt = { offset: stored.length, count, timestampMs: 0 };
+    for (let nth = 0; nth < count; nth += 1)
+      stored.push(decodeRecord(records, recordPosition(records, nth)).value.toString());
+    producers.note(producer.id, { ...receipt, sequence: producer.sequence });
+    return receipt;
+  };
+  /** `values` are separated by spaces. */
+  const sender = (values: string, terms: Partial<AppendRequest> = {}, more?: Partial<Attempt>) => {
+    const borrower: Borrower = {};
+    const records = encodeRecords(values.split(" ").map((one) => ({ value: Buffer.from(one) })));
+    const request = { records, ...terms };
+    const attempt = { request, logId: 0, timeoutMs: 8000, isAlone: false, produce, ...more };
+    return {
+      send: () => appends.send(borrower, attempt).catch((error: unknown) => error as ProglogError),
+      leave: () => appends.leave(borrower),
+    };
+  };
+  const next = () => sent.shift() ?? expect.unreachable();
+  const commit = (): void => {
+    const { request, resolve } = next();
+    resolve(apply(request) ?? expect.unreachable());
+  };
+  return { clock, sent, stored, apply, sender, next, commit, turn: () => clock.advance(0) };
+}
+
+test("concurrent appends share a sequence, and each gets its own offset after a repeat", async () => {
+  const { sent, stored, apply, sender, next, commit, turn } = start();
+  const senders = [sender("a b"), sender("c")];
+  const firsts = senders.map(({ send }) => send());
+  await turn();
+  const first = next();
+  apply(first.request);
+  first.reject(lost);
+  const unknown = { outcome: "unknown", retryable: false };
+  expect(await Promise.all(firsts)).toMatchObject([unknown, unknown]);
+  const seconds = senders.map(({ send }) => send());
+  expect(first.request.producer?.since).toBeUndefined();
+  expect(sent).toMatchObject([{ request: { producer: { ...first.request.producer, since: 0 } } }]);
+  commit();
+  expect(await Promise.all(seconds)).toEqual([
+    { offset: 0, count: 2, timestampMs: 0 },
+    { offset: 2, count: 1, timestampMs: 0 },
+  ]);
+  expect(stored).toEqual(["a", "b", "c"]);
+});
+
+test.each<[Partial<AppendRequest>, Partial<Attempt>]>([
+  [{ expectedOffset: 0 }, {}],
+  [{ writeConcern: "all" }, {}],
+  [{ timeoutMs: 100 }, {}],
+  [{}, { logId: 1 }],
+  [{}, { isAlone: true }],
+])("an append with %j and %j isn't joined to others", async (terms, more) => {
+  const { sent, sender, turn } = start();
+  for (const one of [sender("a"), sender("b", terms, more), sender("c")]) void one.send();
+  await turn();
+  const own = sent.find(({ request }) => request.records.includes("b"));
+  expect(own?.request).toMatchObject({
+    ...terms,
+    records: encodeRecords([{ value: Buffer.from("b") }]),
+  });
+});
+
+test("a record that the leader refuses doesn't fail the others of its group", async () => {
+  const { stored, sender, next, commit, turn } = start();
+  const large = new ProglogError("record-too-large", "It's too large.");
+  const answers = [sender("large").send(), sender("small").send()];
+  await turn();
+  next().reject(large);
+  await turn();
+  next().reject(large);
+  commit();
+  expect(await Promise.all(answers)).toMatchObject([large, { offset: 0 }]);
+  expect(stored).toEqual(["small"]);
+});
+
+test("a forgotten producer leaves the outcome unknown, and isn't revealed", async () => {
+  const { sender, next, turn } = start();
+  const { send } = sender("a");
+  for (const error of [lost, new ProglogError("sequence-too-old", "", { outcome: "unknown" })]) {
+    const answer = send();
+    await turn();
+    next().reject(error);
+    expect(await answer).toMatchObject({ code: "outcome-unknown", retryable: false });
+  }
+});
+
+test("appends beyond the pool wait, and are sent together once a producer is free", async () => {
+  const { clock, sent, stored, sender, commit, turn } = start();
+  const holders = Array.from({ length: 128 }, () => sender("x", {}, { isAlone: true }));
+  const held = holders.map(({ send }) => send());
+  const hasty = sender("hasty", {}, { timeoutMs: 1000 }).send();
+  const waiting = [sender("a").send(), sender("b").send()];
+  await clock.advance(1000);
+  expect(sent).toHaveLength(128);
+  expect(await hasty).toMatchObject({ code: "unavailable", outcome: "not_applied" });
+  commit();
+  await held[0];
+  holders[0]?.leave();
+  await turn();
+  while (sent.length > 0) commit();
+  expect(await Promise.all(waiting)).toMatchObject([{ offset: 128 }, { offset: 129 }]);
+  expect(stored.slice(128)).toEqual(["a", "b"]);
+});
+
+test("whatever happens to the tries, each answer is true, and nothing is stored twice", async () => {
+  const steps = ["new", "new", "turn", "commit", "refuse", "lose", "hide", "late"] as const;
+  const script = fc.array(fc.tuple(fc.constantFrom(...steps), fc.nat(3)), { size: "large" });
+  const property = fc.asyncProperty(script, async (all) => {
+    const { sent, stored, apply, sender, turn } = start();
+    const delayed: AppendRequest[] = [];
+    const results = new Map<string, number | "never">();
+    const run = async (value: string, retryCount: number): Promise<void> => {
+      const { send, leave } = sender(value);
+      let isUnknown = false;
+      for (let left = retryCount; left >= 0 && !results.has(value); left -= 1) {
+        const answer = await send();
+        if ("offset" in answer) results.set(value, answer.offset);
+        isUnknown ||= "outcome" in answer && answer.outcome === "unknown";
+      }
+      if (!isUnknown && !results.has(value)) results.set(value, "never");
+      leave();
+    };
+    for (const [nth, [step, number]] of all.entries()) {
+      if (step === "new") void run(String(nth), number);
+      else if (step === "turn") await turn();
+      else if (step === "late") for (const one of delayed.splice(number, 1)) apply(one);
+      else {
+        for (const { request, resolve, reject } of sent.splice(number % 2, 1)) {
+          if (step === "lose") delayed.push(request);
+          if (step === "hide") apply(request);
+          if (step === "commit") resolve(apply(request) ?? expect.unreachable());
+          else reject(step === "refuse" ? refused : lost);
+        }
+      }
+    }
+    await turn();
+    for (const one of delayed) apply(one);
+    expect(new Set(stored).size).toBe(stored.length);
+    for (const [value, result] of results)
+      expect(stored.indexOf(value)).toBe(result === "never" ? -1 : result);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
+});
+
+test("bursts in many logs use a limited number of producers, and stop no other log", async () => {
+  const clock = new ManualClock();
+  const pool = new ProducerPool(clock, systemRandom);
+  const burst = (log: number, waitsForReplication = false): string[] => {
+    const loans = Array.from({ length: 500 }, () => pool.lend({ log, waitsForReplication }));
+    for (const loan of loans) loan?.giveBack();
+    return loans.flatMap((loan) => loan?.producer.id ?? []);
+  };
+  const ids = burst(0);
+  expect(new Set(ids).size).toBe(128);
+  expect(ids.every((id) => id.startsWith("p/~"))).toBe(true);
+  expect(burst(0)).toEqual(ids);
+  expect(burst(0, true).filter((id) => ids.includes(id))).toEqual([]);
+  const counts = Array.from({ length: 100 }, (_, nth) => burst(nth + 1).length);
+  expect(counts.reduce((sum, count) => sum + count, 2 * 128)).toBe(102 * 4 + 1024);
+  expect(counts.at(-1)).toBe(4);
+  await clock.advance(certaintyMs);
+  expect(burst(100)).toEqual(ids);
+});
