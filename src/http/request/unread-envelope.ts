@@ -11,7 +11,7 @@ import { scanJson } from "./json-scan.js";
 const envelopeWarning =
   "The body was stored as text, and its other fields were ignored. To append its message, send " +
   "the header Content-Type: application/json.";
-/** No type, or one that programs send if their user names none. */
+/** No type, or one that programs send if their user doesn't name one. */
 const defaultType =
   /^\s*(?:application\/x-www-form-urlencoded|multipart\/form-data|text\/plain)?\s*(?:;|$)/i;
 const openBrace = 0x7b;
