@@ -391,11 +391,12 @@ export class NodeCore {
   }
 
   #openLogs(): ReplicatedLogs {
-    const { peers, clock, self, options, logger, observer } = this.#parts;
+    const { peers, clock, random, self, options, logger, observer } = this.#parts;
     return new ReplicatedLogs({
       replica: this.replica,
       peers,
       clock,
+      random,
       nodeName: self.name,
       retention: this.sharedOptions.retention,
       logsMax: options.logsMax,

@@ -52,6 +52,10 @@ export class GatewayLogs implements LogsService {
     this.#reads = new LogReads({ ...parts, servers, gateway: { patienceMs, isAnswering } });
   }
 
+  newProducerId(): string {
+    return `~${this.#parts.random.uuid()}`;
+  }
+
   records(id: number, name?: string): LogService {
     return id === 0 ? this.default : this.#getOrOpen(id, name).records;
   }

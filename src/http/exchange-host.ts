@@ -4,9 +4,7 @@
  */
 import type { Call } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
-import type { Random } from "../common/random.js";
 import { Semaphore } from "../common/semaphore.js";
-import { systemRandom } from "../common/system.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
@@ -38,8 +36,6 @@ export interface HttpServices extends AuthServices {
   readonly call: Call<Context>;
   readonly cluster: ClusterService;
   readonly clock: Clock;
-  /** Names the server's producers. The default is the system's. */
-  readonly random?: Random;
   readonly budget: WorkBudget;
   /** Never log a record's bytes, a key or a query string. */
   readonly logger: Logger;
@@ -62,8 +58,8 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     placesMax: options.largeReadsInFlightMax,
     waitingMax: options.largeReadsWaitingMax,
   };
-  const { clock, random = systemRandom } = services;
-  const log = services.logs.records(0);
+  const { clock, logs } = services;
+  const log = logs.records(0);
   return {
     ...services,
     /** The default log. */
@@ -89,7 +85,7 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     /** Splits one batch at a time, because a list of short lines is 50 times its body's size. */
     splits: new Semaphore({ placesMax: 1, waitingMax: Infinity }),
     appends: new AppendSlots({ appendsMax: appendsInFlightMax, bytesMax }),
-    lentAppends: new LentAppends({ clock, random, position: () => log.position().position }),
+    lentAppends: new LentAppends({ clock, logs, position: () => log.position().position }),
     dashboardAppends: new AppendSlots({ appendsMax: dashboardAppendsMax, bytesMax }),
     /**
      * Limits reads of large records and pages. Such a read uses memory before `answerBytes` counts

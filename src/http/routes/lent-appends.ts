@@ -17,10 +17,9 @@ import { canJoin, perMessageMax } from "../../common/api/append-batching.js";
 import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Random } from "../../common/random.js";
 import { countRecords } from "../../common/record.js";
 import { isCommitted, waitsForReplication } from "../../service/api.js";
-import type { AppendAnswer, AppendRequest } from "../../service/api.js";
+import type { AppendAnswer, AppendRequest, LogsService } from "../../service/api.js";
 import { laneKeyOf, ProducerPool } from "./producer-pool.js";
 import type { LaneName, Loan } from "./producer-pool.js";
 
@@ -57,7 +56,7 @@ interface Member {
 
 interface LentAppendsParts {
   readonly clock: Clock;
-  readonly random: Random;
+  readonly logs: Pick<LogsService, "newProducerId">;
   /** A position that the cluster has reached, if one is known. */
   readonly position: () => number | undefined;
 }
@@ -71,7 +70,7 @@ export class LentAppends {
 
   constructor(parts: LentAppendsParts) {
     this.#parts = parts;
-    this.#pool = new ProducerPool(parts.clock, parts.random);
+    this.#pool = new ProducerPool(parts.clock, parts.logs);
   }
 
   /**

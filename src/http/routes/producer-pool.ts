@@ -8,7 +8,7 @@
  * all earlier ones, so a late try of an earlier borrower is never applied after it.
  */
 import type { Clock } from "../../common/clock.js";
-import type { Random } from "../../common/random.js";
+import type { LogsService } from "../../service/api.js";
 import { namedProducer } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
 import { certaintyMs } from "../../state-machine/producers.js";
@@ -44,16 +44,17 @@ export function laneKeyOf({ log, waitsForReplication }: LaneName): number {
 
 export class ProducerPool {
   readonly #clock: Pick<Clock, "now">;
-  /** Ids that start with `~` never evict those that applications have chosen. */
-  readonly #prefix: string;
+  readonly #logs: Pick<LogsService, "newProducerId">;
   readonly #lanes = new Map<number, Lane>();
+  /** The start of all ids. */
+  #prefix: string | undefined;
   #sequence = 0;
   #extraCount = 0;
   #periodEndMs = -Infinity;
 
-  constructor(clock: Pick<Clock, "now">, random: Pick<Random, "uuid">) {
+  constructor(clock: Pick<Clock, "now">, logs: Pick<LogsService, "newProducerId">) {
     this.#clock = clock;
-    this.#prefix = `~${random.uuid()}`;
+    this.#logs = logs;
   }
 
   /** @returns Undefined if the lane has to wait for one of its loans to end. */
@@ -69,6 +70,7 @@ export class ProducerPool {
     this.#extraCount += addedCount;
     lane.grantedCount += addedCount;
     lane.isLent[nth] = true;
+    this.#prefix ??= this.#logs.newProducerId();
     const id = `${this.#prefix}-${name.waitsForReplication ? "w" : ""}${nth}`;
     return {
       producer: namedProducer(id, this.#sequence++),

@@ -16,6 +16,7 @@ import {
 } from "../../common/api/log-settings.js";
 import type { GivenSettings, NumberName, SettingName } from "../../common/api/log-settings.js";
 import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
 import type { Outcome } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { unknownLog } from "../../replica/refusals.js";
@@ -45,6 +46,7 @@ export interface ReplicatedLogsParts extends ReplicatedLogParts {
   readonly retention: () => StoredLogSettings;
   /** Maximum number of named logs. */
   readonly logsMax: number;
+  readonly random: Random;
 }
 
 export class ReplicatedLogs implements LogsService, LogChanges {
@@ -73,6 +75,10 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   /** The records of the default log. */
   get default(): ReplicatedLog {
     return this.#default;
+  }
+
+  newProducerId(): string {
+    return `~${this.#parts.random.uuid()}`;
   }
 
   records(id: number, name?: string): LogService {

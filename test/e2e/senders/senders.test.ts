@@ -170,7 +170,7 @@ function startSyslogNg(name: string, url: string): void {
   site.start(syslogNg, ["--foreground", "--stderr", "--no-caps", ...files]);
 }
 
-test("if the leader is killed, syslog-ng loses no line, and each webhook is stored once, even without an id", async (context) => {
+test("if the leader is killed, syslog-ng loses no line, and each webhook is stored once", async (context) => {
   skipWithout(context, "syslog", existsSync(syslogNg) ? undefined : "syslog-ng isn't installed");
   const leader = await site.cluster.leader();
   const urls = { follower: await site.urlOf("follower"), gateway: await site.urlOf("gateway") };

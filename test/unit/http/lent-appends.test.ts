@@ -9,7 +9,6 @@ import {
   encodeRecords,
   recordPosition,
 } from "../../../src/common/record.js";
-import { systemRandom } from "../../../src/common/system.js";
 import { LentAppends } from "../../../src/http/routes/lent-appends.js";
 import type { Attempt, Borrower } from "../../../src/http/routes/lent-appends.js";
 import { ProducerPool } from "../../../src/http/routes/producer-pool.js";
@@ -17,6 +16,7 @@ import type { AppendAnswer, AppendRequest } from "../../../src/service/api.js";
 import { certaintyMs, Producers } from "../../../src/state-machine/producers.js";
 import { ManualClock } from "../client/manual-clock.js";
 
+const logs = { newProducerId: () => "~server" };
 const lost = new ProglogError("outcome-unknown", "No answer came.", { retryable: true });
 const refused = new ProglogError("no-leader", "An election is under way.");
 
@@ -25,7 +25,7 @@ function start() {
   const clock = new ManualClock();
   const producers = new Producers([], clock);
   const stored: string[] = [];
-  const appends = new LentAppends({ clock, random: systemRandom, position: () => stored.length });
+  const appends = new LentAppends({ clock, logs, position: () => stored.length });
   const sent: {
     request: AppendRequest;
     resolve: (answer: AppendAnswer) => void;
@@ -185,7 +185,7 @@ test("whatever happens to the tries, each answer is true, and nothing is stored 
 
 test("bursts in many logs use a limited number of producers, and stop no other log", async () => {
   const clock = new ManualClock();
-  const pool = new ProducerPool(clock, systemRandom);
+  const pool = new ProducerPool(clock, logs);
   const burst = (log: number, waitsForReplication = false): string[] => {
     const loans = Array.from({ length: 500 }, () => pool.lend({ log, waitsForReplication }));
     for (const loan of loans) loan?.giveBack();
@@ -193,7 +193,7 @@ test("bursts in many logs use a limited number of producers, and stop no other l
   };
   const ids = burst(0);
   expect(new Set(ids).size).toBe(128);
-  expect(ids.every((id) => id.startsWith("p/~"))).toBe(true);
+  expect(ids[0]).toBe("p/~server-0");
   expect(burst(0)).toEqual(ids);
   expect(burst(0, true).filter((id) => ids.includes(id))).toEqual([]);
   const counts = Array.from({ length: 100 }, (_, nth) => burst(nth + 1).length);

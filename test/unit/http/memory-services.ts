@@ -128,7 +128,7 @@ function memoryLogs(node: MemoryNode) {
   };
   const put = async (): Promise<never> =>
     Promise.reject(new ProglogError("outcome-unknown", "The leader didn't answer in time."));
-  return { find, put, records: () => node };
+  return { find, put, records: () => node, newProducerId: () => `~${randomUUID()}` };
 }
 
 /** The cursor `till`, at the start of each log. Requests to change it are only noted. */

@@ -50,6 +50,7 @@ export class Node {
     for (const member of net.members) replica.hearAddress({ ...member, format });
     const sizes = { recordBytesMax: 1000, appendBytesMax: 4000 };
     const logs = new ReplicatedLogs({
+      random: systemRandom,
       replica,
       retention: () => retention,
       peers: {} as PeerCalls,

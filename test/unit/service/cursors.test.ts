@@ -3,7 +3,7 @@ import { afterEach, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
+import { systemClock, systemRandom } from "../../../src/common/system.js";
 import type { ReplicaOptions } from "../../../src/replica/options.js";
 import type { Replica } from "../../../src/replica/replica.js";
 import type { CursorRequest } from "../../../src/service/api.js";
@@ -32,6 +32,7 @@ interface Node {
 
 function logsOn(replica: Replica, id: string, peers: PeerCalls): ReplicatedLogs {
   return new ReplicatedLogs({
+    random: systemRandom,
     replica,
     peers,
     clock: systemClock,

@@ -3,7 +3,7 @@ import { afterEach, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
+import { systemClock, systemRandom } from "../../../src/common/system.js";
 import type { Replica } from "../../../src/replica/replica.js";
 import type { LogService } from "../../../src/service/api.js";
 import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
@@ -53,6 +53,7 @@ function serviceOn(
 ): ReplicatedLogs {
   for (const member of net.members) replica.hearAddress({ ...member, format: 2 });
   return new ReplicatedLogs({
+    random: systemRandom,
     ...own,
     replica,
     clock: systemClock,

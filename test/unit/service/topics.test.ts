@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 
 import type { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
+import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { LogScope } from "../../../src/security/log-scope.js";
 import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
 import { stampOf, Topics } from "../../../src/service/logs/topics.js";
@@ -22,6 +22,7 @@ function servicesOf(at: number, format = 3): [ReplicatedLogs, Topics] {
   const replica = net.replica(net.members[at]?.id ?? "");
   for (const member of net.members) replica.hearAddress({ ...member, format });
   const own = new ReplicatedLogs({
+    random: systemRandom,
     replica,
     retention: () => retention,
     peers: {} as PeerCalls,

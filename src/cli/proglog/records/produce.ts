@@ -412,7 +412,8 @@ function isInDoubt({ error }: Failure): boolean {
 /** Says what happened to the input from the failure on, and where to continue. */
 function restText(failure: Failure, what: "line" | "value"): string {
   if (isInDoubt(failure)) return doubtText(failure, what);
-  return `nothing from ${what} ${failure.first} on was stored. Continue at ${what} ${failure.first}.`;
+  const { first } = failure;
+  return `nothing from ${what} ${first} on was stored. Continue at ${what} ${first}.`;
 }
 
 /** The same for a batch without an answer. */

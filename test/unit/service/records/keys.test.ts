@@ -7,7 +7,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import type { KeyCondition } from "../../../../src/common/api/keys.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
+import { systemClock, systemRandom } from "../../../../src/common/system.js";
 import type { AppendDone } from "../../../../src/replica/proposals.js";
 import type {
   AppendReceipt,
@@ -44,6 +44,7 @@ async function start(): Promise<ReplicatedLogs> {
   const replica = net.replica(id);
   for (const member of net.members) replica.hearAddress({ ...member, format: 2 });
   return new ReplicatedLogs({
+    random: systemRandom,
     replica,
     peers: {} as PeerCalls,
     clock: systemClock,
