@@ -52,6 +52,7 @@ async function start() {
   };
   const logs: LogsService & LogChanges = {
     records: (id) => records[id] ?? new MemoryLog(),
+    newProducerId: () => "~unused",
     find: async (name) => serve(`find ${name}`, shown(name)),
     put: async (name) => serve(`put ${name}`, { log: shown(name), isNew: true }),
     delete: async (name) => serve(`delete ${name}`, undefined),
