@@ -9,7 +9,7 @@ import {
   encodeRecords,
   recordPosition,
 } from "../../../src/common/record.js";
-import { LentAppends } from "../../../src/http/routes/lent-appends.js";
+import { LentAppends, tryMsMin } from "../../../src/http/routes/lent-appends.js";
 import type { Attempt, Borrower } from "../../../src/http/routes/lent-appends.js";
 import { ProducerPool } from "../../../src/http/routes/producer-pool.js";
 import type { AppendAnswer, AppendRequest } from "../../../src/service/api.js";
@@ -201,4 +201,42 @@ test("bursts in many logs use a limited number of producers, and stop no other l
   expect(counts.at(-1)).toBe(4);
   await clock.advance(certaintyMs);
   expect(burst(100)).toEqual(ids);
+});
+
+test("a group has at most 1 MiB of records", async () => {
+  const { sent, sender, turn } = start();
+  for (const letter of "abc") void sender(letter.repeat(400 * 1024)).send();
+  await turn();
+  expect(sent.map(({ request }) => countRecords(request.records, Infinity))).toEqual([2, 1]);
+});
+
+test("a group's try ends at the earliest deadline, but a late one still gets some time", async () => {
+  const { clock, sent, sender, next, turn } = start();
+  const early = sender("a", {}, { timeoutMs: 1000 });
+  const answers = [early.send(), sender("b").send()];
+  await turn();
+  const first = next();
+  expect(first.request.timeoutMs).toBe(1000);
+  await clock.advance(1000);
+  first.reject(lost);
+  await Promise.all(answers);
+  void early.send();
+  expect(sent).toMatchObject([{ request: { timeoutMs: tryMsMin } }]);
+});
+
+test("appends that wait for replication leave producers for the others", async () => {
+  const { sent, sender, turn } = start();
+  for (let nth = 0; nth < 200; nth += 1) void sender("slow", { writeConcern: "all" }).send();
+  void sender("quick").send();
+  await turn();
+  expect(sent.filter(({ request }) => request.records.includes("quick"))).toHaveLength(1);
+});
+
+test("an id that is still lent when a period ends isn't lent again", async () => {
+  const clock = new ManualClock();
+  const pool = new ProducerPool(clock, logs);
+  const lend = () => pool.lend({ log: 0, waitsForReplication: false })?.producer.id;
+  const first = lend();
+  await clock.advance(certaintyMs);
+  expect([first, lend()]).toEqual(["p/~server-0", "p/~server-1"]);
 });
