@@ -239,6 +239,8 @@ async function serveAppend(
   const { request, suspectBody } = parsed;
   const release = slots.take(request);
   try {
+    // Ingest requests that arrived earlier on the same connection must stay ahead.
+    exchange.host.lentAppends.flush();
     const answer = await produce(exchange, request, relay);
     const warning = suspectBody && (await exchange.host.appendLane.run(warningFor(suspectBody)));
     answerAppend(exchange, parsed, answer, { warning });
@@ -262,7 +264,8 @@ async function serveIngest(exchange: Exchange, slots: AppendSlots): Promise<void
     const { request } = parsed;
     isRepeatable = request.producer !== undefined;
     release = slots.take(request);
-    const answer = await retryDuringElection(exchange, request, async (timeoutMs) => {
+    const mayRepeat = (): boolean => lentAppends.mayRepeat(borrower);
+    const answer = await retryDuringElection(exchange, request, mayRepeat, async (timeoutMs) => {
       // A gateway that reaches no member would search for longer than the sender waits.
       if ((await waitFor(clock, exchange.findLog(true), { timeoutMs })) === "timeout")
         throw new ProglogError("unavailable", "No member has answered in time. Retry.");

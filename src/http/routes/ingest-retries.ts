@@ -30,11 +30,12 @@ const electionCodes: ReadonlySet<ErrorCode> = new Set([
 /**
  * Calls `send` until it succeeds, the time is up, the sender disconnects or the server stops.
  *
- * @param send Must be safe to repeat, so the append needs a producer: its own, or a lent one.
+ * @param mayRepeat False once the append may be in the log, unless it has a producer.
  */
 export async function retryDuringElection<Answer>(
   exchange: Exchange,
   { records, timeoutMs = leaderWaitMsMax }: AppendRequest,
+  mayRepeat: () => boolean,
   send: (timeoutMs: number) => Promise<Answer>,
 ): Promise<Answer> {
   const { clock, appendLane, isClosing } = exchange.host;
@@ -51,7 +52,7 @@ export async function retryDuringElection<Answer>(
       if (error.outcome === "applied" || error.code === "sequence-reused") throw error;
       if (error.outcome === "unknown") unknown = error;
       const hasTime = clock.now() + pauseMs <= lastTryMs;
-      if (!hasTime || !electionCodes.has(error.code)) throw unknown ?? error;
+      if (!mayRepeat() || !hasTime || !electionCodes.has(error.code)) throw unknown ?? error;
       await sleep(clock, pauseMs);
       // Thousands of requests may wait, and their tries must not delay the election.
       await appendLane.take(callWork + records.length / 4096);

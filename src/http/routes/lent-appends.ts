@@ -4,7 +4,8 @@
  *
  * Appends that arrive in the same turn of the event loop, or that wait for a producer together,
  * form a group. A group is one append with one sequence. So a few producers serve any number of
- * requests, and the leader gets no more messages than it would without producers.
+ * requests, and the leader gets no more messages than it would without producers. Only a group that
+ * can still grow waits for a producer. Any other is sent without one, and so is never repeated.
  *
  * Invariants:
  * - A group that may be in the log keeps its records and its sequence. Each of its members has been
@@ -100,13 +101,20 @@ export class LentAppends {
     if (member?.group?.remove(member) === "empty") this.#flushSoon();
   }
 
-  /** Sends the appends that can get a producer now, so that another append doesn't pass them. */
+  /** False if the request's append may be in the log, and has no producer. */
+  mayRepeat({ member }: Borrower): boolean {
+    return member?.group?.mayRepeat ?? true;
+  }
+
+  /** Sends the appends that needn't wait for a producer, so that another one doesn't pass them. */
   flush(): void {
     for (const [key, { lane, members }] of this.#lines) {
       while (members.size > 0) {
         const loan = this.#pool.lend(lane);
-        if (loan === undefined) break;
-        new Group(takeJoinable(members), loan, this.#parts).start();
+        const { joinable, canGrow } = firstGroupOf(members);
+        if (loan === undefined && canGrow) break;
+        for (const member of joinable) members.delete(member);
+        new Group(joinable, loan, this.#parts).start();
       }
       if (members.size === 0) this.#lines.delete(key);
     }
@@ -126,6 +134,9 @@ export class LentAppends {
     const { clock } = this.#parts;
     const { logId: log, request, timeoutMs } = attempt;
     const lane = { log, waitsForReplication: waitsForReplication(request.writeConcern) };
+    // An earlier append in the log's other lane must be sent first.
+    const other = { log, waitsForReplication: !lane.waitsForReplication };
+    if (this.#lines.has(laneKeyOf(other))) this.flush();
     const line = this.#lines.get(laneKeyOf(lane)) ?? { lane, members: new Set<Member>() };
     this.#lines.set(laneKeyOf(lane), line);
     return new Promise((start, reject) => {
@@ -142,20 +153,20 @@ export class LentAppends {
   }
 }
 
-/** Removes the first member of a line, and those after it that may join it. */
-function takeJoinable(line: Set<Member>): Member[] {
-  const taken: Member[] = [];
+/** The first member of a line, and those after it that may join it. */
+function firstGroupOf(line: ReadonlySet<Member>): { joinable: Member[]; canGrow: boolean } {
+  const joinable: Member[] = [];
   let bytes = 0;
   for (const member of line) {
     const { request, isAlone } = member.attempt;
-    const first = taken[0]?.attempt;
+    const first = joinable[0]?.attempt ?? member.attempt;
     bytes += request.records.length;
-    const isFull = taken.length >= perMessageMax.count || bytes > perMessageMax.bytes;
-    if (first && (isFull || isAlone || first.isAlone || !canJoin(first.request, request))) break;
-    taken.push(member);
-    line.delete(member);
+    const isFull = joinable.length >= perMessageMax.count || bytes > perMessageMax.bytes;
+    if (isFull || isAlone || !canJoin(first.request, request))
+      return { joinable: joinable.length > 0 ? joinable : [member], canGrow: false };
+    joinable.push(member);
   }
-  return taken;
+  return { joinable, canGrow: true };
 }
 
 /** Appends that are sent as one, under one sequence. */
@@ -167,14 +178,18 @@ class Group {
   readonly #members = new Map<Member, { readonly first: number; readonly count: number }>();
   readonly #attempt: Attempt;
   readonly #records: Buffer;
-  readonly #loan: Loan;
+  readonly #loan: Loan | undefined;
   readonly #clock: Clock;
   /** A position before the first try. */
   readonly #since: number | undefined;
   /** The try that is in flight, or that has settled the outcome. */
   #answer: Promise<AppendAnswer> | undefined;
 
-  constructor(members: readonly Member[], loan: Loan, { clock, position }: LentAppendsParts) {
+  constructor(
+    members: readonly Member[],
+    loan: Loan | undefined,
+    { clock, position }: LentAppendsParts,
+  ) {
     this.isShared = members.length > 1;
     this.#attempt = present(members[0], "a group has a member").attempt;
     this.#records = this.isShared
@@ -191,6 +206,10 @@ class Group {
     }
   }
 
+  get mayRepeat(): boolean {
+    return !this.mayBeApplied || this.#loan !== undefined;
+  }
+
   /** Makes the first try, whose result every member gets. */
   start(): void {
     const answer = this.send();
@@ -205,7 +224,7 @@ class Group {
   send(): Promise<AppendAnswer> {
     this.#answer ??= this.#try().catch((error: unknown) => {
       this.mayBeApplied ||= !(error instanceof ProglogError) || error.outcome !== "not_applied";
-      if (this.mayBeApplied) this.#answer = undefined;
+      if (this.mayBeApplied && this.mayRepeat) this.#answer = undefined;
       throw withoutProducer(error);
     });
     return this.#answer;
@@ -219,9 +238,14 @@ class Group {
     const timeoutMs = Math.min(leftMs, request.timeoutMs ?? Infinity);
     // With `since`, a cluster that has forgotten the producer refuses the repeat. The first try has
     // none, because it can't be a repeat, and an outdated position could get it refused.
-    const lent = this.#loan.producer;
-    const producer = this.mayBeApplied ? { ...lent, since: this.#since } : lent;
-    return produce({ ...request, records: this.#records, producer, timeoutMs });
+    const lent = this.#loan?.producer;
+    const producer = lent && this.mayBeApplied ? { ...lent, since: this.#since } : lent;
+    return produce({
+      ...request,
+      records: this.#records,
+      timeoutMs,
+      ...(producer && { producer }),
+    });
   }
 
   /** A member's part of the answer. It's never a duplicate, because the sender has asked once. */
@@ -234,7 +258,7 @@ class Group {
   remove(member: Member): "empty" | "in-use" {
     this.#members.delete(member);
     if (this.#members.size > 0) return "in-use";
-    this.#loan.giveBack();
+    this.#loan?.giveBack();
     return "empty";
   }
 }

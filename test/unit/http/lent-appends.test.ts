@@ -53,6 +53,7 @@ function start() {
     return {
       send: () => appends.send(borrower, attempt).catch((error: unknown) => error as ProglogError),
       leave: () => appends.leave(borrower),
+      mayRepeat: () => appends.mayRepeat(borrower),
     };
   };
   const next = () => sent.shift() ?? expect.unreachable();
@@ -141,6 +142,34 @@ test("appends beyond the pool wait, and are sent together once a producer is fre
   while (sent.length > 0) commit();
   expect(await Promise.all(waiting)).toMatchObject([{ offset: 128 }, { offset: 129 }]);
   expect(stored.slice(128)).toEqual(["a", "b"]);
+});
+
+test.each<[string, Partial<AppendRequest>]>([
+  ["x", { writeConcern: "all" }],
+  ["x".repeat(1_100_000), {}],
+])("an append that can't share never waits for a producer (%#)", async (value, terms) => {
+  const { sent, sender, turn } = start();
+  for (let nth = 0; nth < 128; nth += 1) void sender("held", terms, { isAlone: true }).send();
+  const { send, mayRepeat } = sender(value, terms);
+  const answer = send();
+  await turn();
+  expect(sent).toHaveLength(129);
+  expect(sent[128]?.request.producer).toBeUndefined();
+  sent[128]?.reject(lost);
+  expect(await answer).toMatchObject({ outcome: "unknown" });
+  // Without a producer, a repeat could store it twice.
+  expect(mayRepeat()).toBe(false);
+  expect(await send()).toMatchObject({ outcome: "unknown" });
+  expect(sent).toHaveLength(129);
+});
+
+test("appends with and without a write concern are sent in the order of their arrival", async () => {
+  const { stored, sent, sender, commit, turn } = start();
+  for (const value of "abcd")
+    void sender(value, "ac".includes(value) ? { writeConcern: "all" } : {}).send();
+  await turn();
+  while (sent.length > 0) commit();
+  expect(stored).toEqual([..."abcd"]);
 });
 
 test("whatever happens to the tries, each answer is true, and nothing is stored twice", async () => {
