@@ -60,6 +60,8 @@ interface ProbeResult {
   readonly hasSpare?: boolean;
   /** The highest term in the answers. Undefined if no node has answered. */
   readonly term: number | undefined;
+  /** True if the server has answered within half of `overdueMs`. */
+  readonly isIdle?: boolean;
 }
 
 interface Round {
@@ -204,6 +206,31 @@ export class LivenessProbe {
     };
   }
 
+  /**
+   * Calls `act` once a request is overdue although its server answers probes at once. Then the
+   * request waits for something of its own, and not for a server that is busy or down.
+   *
+   * @returns A function that stops this.
+   */
+  whenSlowAlone(server: () => string, act: () => void): () => void {
+    const { clock } = this.#parts;
+    let isOver = false;
+    let round: Round | undefined;
+    const check = async (): Promise<void> => {
+      const { isIdle } = await (round = this.#join(server())).result;
+      round = undefined;
+      if (isOver) return;
+      if (isIdle === true) act();
+      else timer = clock.setTimer(overdueMs, () => void check());
+    };
+    let timer = clock.setTimer(overdueMs, () => void check());
+    return () => {
+      if (!isOver) leave(round);
+      isOver = true;
+      timer.cancel();
+    };
+  }
+
   /** A load balancer's address, repeated, because one probe may reach a node that hangs. */
   turnsAt(server: string): string[] {
     return Array<string>(this.isBalanced(server) ? balanced.questionCount : 0).fill(server);
@@ -278,6 +305,8 @@ export class LivenessProbe {
     const { clock, othersThan, onSilent } = this.#parts;
     const waitMs = this.#roundMs;
     const quickMs = clock.now() + waitMs / 2;
+    const idleMs = clock.now() + overdueMs / 2;
+    let isIdle = false;
     const own = this.isBalanced(server) ? this.turnsAt(server) : [server];
     const pending = [...own, ...othersThan(server).slice(0, othersMax)];
     const terms: number[] = [];
@@ -290,6 +319,7 @@ export class LivenessProbe {
       this.hear(asked, response);
       if (response !== undefined) terms.push(response.term);
       if (response !== undefined && clock.now() <= quickMs) quick.add(asked);
+      isIdle ||= response !== undefined && asked === server && clock.now() <= idleMs;
       if (pending.length === 0) requests.end();
     };
     for (const asked of [...pending]) void ask(asked);
@@ -312,7 +342,7 @@ export class LivenessProbe {
         hangingMs: pending.includes(server) ? spareMs : hangingMs,
       });
     }
-    return { isSilent, hasSpare, term };
+    return { isSilent, hasSpare, term, isIdle };
   }
 }
 

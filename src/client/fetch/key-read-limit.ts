@@ -2,13 +2,14 @@
  * Limits an HTTP client's concurrent reads of keys, well below the bound on all its requests
  * (request-limit.ts). More at once would be no quicker, and transactions would only conflict more.
  *
- * One log can't take all permits. An overdue read stops counting, because it may wait for the
- * bucket. A browser is the exception. It queues the requests beyond its six connections, and the
- * client would take that wait for a silent server.
+ * One log can't take all permits. An overdue read stops counting if its server is idle, because it
+ * then waits for the bucket. More reads would only flood a server that is busy or restarts.
+ *
+ * A browser is the exception. It queues the requests beyond its six connections, and the client
+ * would take that wait for a silent server.
  */
 import { ProglogError } from "../../common/errors.js";
 import { Semaphore } from "../../common/semaphore.js";
-import { overdueMs } from "../core/liveness-probe.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import type { Deadline } from "../core/retries.js";
 import type { HttpServers } from "./servers.js";
@@ -16,12 +17,12 @@ import type { HttpServers } from "./servers.js";
 const inFlightMax = { browser: 6, client: 100, perLog: 64 };
 
 export class KeyReadLimit {
-  readonly #servers: Pick<HttpServers, "isReconnecting">;
+  readonly #servers: Pick<HttpServers, "liveness" | "current">;
   readonly #isBrowser = "document" in globalThis || "importScripts" in globalThis;
   readonly #ofClient = semaphoreOf(this.#isBrowser ? inFlightMax.browser : inFlightMax.client);
   readonly #ofLog = new WeakMap<LogLookup, Semaphore>();
 
-  constructor(servers: Pick<HttpServers, "isReconnecting">) {
+  constructor(servers: Pick<HttpServers, "liveness" | "current">) {
     this.#servers = servers;
   }
 
@@ -48,16 +49,11 @@ export class KeyReadLimit {
       throw error;
     });
     const release = (): void => {
-      timer.cancel();
+      unwatch();
       releaseClient();
       releaseLog();
     };
-    // While a server restarts, all reads are overdue, and more of them would only flood it.
-    const onOverdue = (): void => {
-      if (this.#servers.isReconnecting) timer = clock.setTimer(overdueMs, onOverdue);
-      else release();
-    };
-    let timer = clock.setTimer(overdueMs, onOverdue);
+    const unwatch = this.#servers.liveness.whenSlowAlone(() => this.#servers.current, release);
     return release;
   }
 }

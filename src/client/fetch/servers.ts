@@ -74,15 +74,12 @@ export class HttpServers {
   readonly #open = new Set<{ readonly server: string; readonly dueMs: number }>();
   readonly liveness: LivenessProbe;
   #at = 0;
-  /** When a connection was last refused or broken. */
-  #brokenMs = -Infinity;
 
   constructor({ urls, fetch: send, clock, traceparent, warn }: HttpServersParts) {
     const unreached = new UnreachedWarning(clock, warn);
     const fetch: typeof send = async (input, init) => {
       const response = await send(input, init).catch((error: unknown) => {
         const isAborted = init?.signal?.aborted === true;
-        if (!isAborted) this.#brokenMs = clock.now();
         // Such an error is about the program's token function.
         if (isAborted || !(error instanceof ProglogError))
           unreached.noteFailure(() => noAnswerAt(urls, isAborted ? undefined : error));
@@ -124,11 +121,6 @@ export class HttpServers {
     const nowMs = this.#clock.now();
     const overdue = [...this.#open].find(({ dueMs }) => dueMs <= nowMs);
     return choice.refusal ?? lastError ?? (overdue && silent(overdue.server));
-  }
-
-  /** True if slow calls may just be retrying, because a connection has failed a moment ago. */
-  get isReconnecting(): boolean {
-    return this.#clock.now() - this.#brokenMs < overdueMs;
   }
 
   /** The server to use now. */

@@ -104,6 +104,17 @@ test("pipelined appends keep their order if only some have an idempotency key", 
   await expect.poll(() => valuesOf(gateway)).toEqual(values);
 });
 
+test("pipelined appends keep their order if only some have the parameter body", async () => {
+  const gateway = await startGateway();
+  const values = ["a", "b", "c", "d"];
+  const texts = values.map((value, nth) => {
+    const query = nth % 2 === 0 ? "?body=raw" : "";
+    return `POST /Data${query} HTTP/1.1\r\nHost: a\r\nContent-Type: text/plain\r\nContent-Length: 1\r\n\r\n${value}`;
+  });
+  new RawClient(gateway.port).send(texts.join(""));
+  await expect.poll(() => valuesOf(gateway)).toEqual(values);
+});
+
 const teaching = /^[^.]*"message".*\?body=raw[^.]*\.$/;
 
 test.each<[string, number, RegExp, (string | Buffer)?, object?]>([

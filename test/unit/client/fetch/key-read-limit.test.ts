@@ -1,21 +1,30 @@
 /** How many reads of keys an `HttpClient` has in flight, and how long the others wait. */
 import { expect, test, vi } from "vitest";
 
+import { LivenessProbe } from "../../../../src/client/core/liveness-probe.js";
 import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import { KeyReadLimit } from "../../../../src/client/fetch/key-read-limit.js";
+import { sleep } from "../../../../src/common/clock.js";
 import { callsOf } from "../answers.js";
 import { ManualClock, turns } from "../manual-clock.js";
 
 function start(global: string) {
   const clock = new ManualClock();
   vi.stubGlobal(global, {});
-  const servers = { isReconnecting: false };
-  const limit = new KeyReadLimit(servers);
+  const server = { answerMs: 0, isDown: false, probeCount: 0 };
+  const ask = async () => {
+    server.probeCount += 1;
+    if (server.isDown) throw new Error("The connection was refused.");
+    if (server.answerMs > 0) await sleep(clock, server.answerMs);
+    return { term: 1, node: "a" };
+  };
+  const liveness = new LivenessProbe({ clock, ask, isShared: () => false, othersThan: () => [] });
+  const limit = new KeyReadLimit({ liveness, current: "a" });
   vi.unstubAllGlobals();
   /** Starts reads of a new log. */
-  const read = async (name: string, count: number) => {
+  const read = async (name: string, count: number, timeoutMs = 700) => {
     const log = new LogLookup(name, callsOf(clock, {}));
-    const limits = { signal: new AbortController().signal, deadlineMs: clock.now() + 700 };
+    const limits = { signal: new AbortController().signal, deadlineMs: clock.now() + timeoutMs };
     const [admitted, errors]: [(() => void)[], unknown[]] = [[], []];
     for (let nth = 0; nth < count; nth += 1) {
       limit.admit(log, limits).then(
@@ -26,7 +35,7 @@ function start(global: string) {
     await turns();
     return { admitted, errors };
   };
-  return { clock, read, servers };
+  return { clock, read, server };
 }
 
 test("in a browser, all logs share six reads, and further ones wait until their deadline", async () => {
@@ -55,14 +64,17 @@ test("all logs together have 100 reads in flight", async () => {
   expect(logs.map(({ admitted }) => admitted.length)).toEqual([60, 40, 0]);
 });
 
-test("reads that only retry a broken connection keep counting", async () => {
-  const { clock, read, servers } = start("other");
-  const { admitted } = await read("a", 100);
-  servers.isReconnecting = true;
-  await clock.advance(600);
-  expect(admitted).toHaveLength(64);
-  servers.isReconnecting = false;
-  const later = await read("a", 1);
-  await clock.advance(200);
-  expect(later.admitted).toHaveLength(1);
-});
+test.each([{ isDown: true }, { answerMs: 300 }])(
+  "overdue reads keep counting, and share their probes, while the server has %j",
+  async (trouble) => {
+    const { clock, read, server } = start("other");
+    Object.assign(server, trouble);
+    const { admitted } = await read("a", 100, 10_000);
+    await clock.advance(3000);
+    expect(admitted).toHaveLength(64);
+    expect(server.probeCount).toBeLessThan(10);
+    Object.assign(server, { isDown: false, answerMs: 0 });
+    await clock.advance(1000);
+    expect(admitted).toHaveLength(100);
+  },
+);
