@@ -157,7 +157,7 @@ export class Calls {
     return this.#isClosed;
   }
 
-  /** Starts the message of a timeout with the client's last error, which it would otherwise hide. */
+  /** Starts the message of a timeout with the client's last error, which it would hide. */
   withLastError(message: string): string {
     return withCause(this.parts.transport.lastError, message);
   }

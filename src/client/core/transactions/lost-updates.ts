@@ -39,8 +39,8 @@ export class LostUpdateCheck {
     if (use.isJustWritten) {
       const message =
         "A transaction has read a key twice at the same time, and then written it twice. The " +
-        "second write doesn't see the first. That's harmless for independent events. Otherwise, an " +
-        "update may be lost, so update keys one after the other, not with Promise.all().";
+        "second write doesn't see the first. That's harmless for independent events. Otherwise, " +
+        "an update may be lost, so update keys one after the other, not with Promise.all().";
       const { calls, context, name } = handle.lookup;
       warnOnce(calls, messageIn(message, context), `lost update ${name} ${String(this.fn)}`);
     }

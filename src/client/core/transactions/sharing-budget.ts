@@ -30,6 +30,8 @@ export class SharingBudget {
   #savedMs = 0;
   /** Decaying sums over the turns without guests. */
   readonly #alone = { ms: 0, commits: 0 };
+  /** The time from the read to the end of the commit, without guests, in the last success. */
+  #plainMs = Infinity;
   /** The latest turn, until it ends. A turn can outlast its locks, and so overlap with the next. */
   #sharing: Turn | undefined;
 
@@ -43,7 +45,7 @@ export class SharingBudget {
 
   endTurn(turn: Turn, nowMs: number, isCommitted: boolean): void {
     if (this.#sharing === turn) this.#sharing = undefined;
-    const { invitedCount, joinedCount } = turn;
+    const { invitedCount, joinedCount, guestsMs } = turn;
     const ms = nowMs - turn.startMs;
     const alone = this.#alone;
     const isAlone = invitedCount + joinedCount === 0;
@@ -51,11 +53,15 @@ export class SharingBudget {
       alone.ms = decay * alone.ms + ms;
       alone.commits = decay * alone.commits + Number(isCommitted);
     }
+    const ownMs = ms - guestsMs;
+    if (isCommitted) this.#plainMs = ownMs;
     // Until it's measured, assume that a single commit would have succeeded at once.
-    const commitMs = alone.ms > 0 ? alone.ms / Math.max(alone.commits, 1 / 2) : ms - turn.guestsMs;
-    const committedCount = isCommitted ? 1 + joinedCount : 0;
+    const commitMs = alone.ms > 0 ? alone.ms / Math.max(alone.commits, 1 / 2) : ownMs;
+    // Guests are to blame for a conflict only as far as they have lengthened the race.
+    const blame = guestsMs > 0 ? guestsMs / (guestsMs + Math.min(ownMs, this.#plainMs)) : 0;
+    const gainMs = isCommitted ? (1 + joinedCount) * commitMs - ms : -guestsMs - blame * ownMs;
     const wastedCount = invitedCount - joinedCount;
-    this.#savedMs += isAlone ? allowance * ms : (committedCount - wastedCount) * commitMs - ms;
+    this.#savedMs += isAlone ? allowance * ms : gainMs - wastedCount * commitMs;
     const boundMs = commitsMax * commitMs;
     this.#savedMs = Math.min(Math.max(this.#savedMs, -boundMs), boundMs);
   }

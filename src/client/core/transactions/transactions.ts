@@ -277,7 +277,7 @@ class TransactionCall<Records extends Sized> {
     return (await this.#outcomeOf(commit, member)) === undefined ? result : undefined;
   }
 
-  /** Prefetches for the guests before the host's own reads, so others have less time to interfere. */
+  /** Prefetches for the guests before the host's reads, so others have less time to interfere. */
   async #beginTurn(host: Queued<Records>, waitMs: number): Promise<void> {
     const { clock } = this.#calls.parts;
     const budget = host.canHost ? this.#contenders.budgetAt(host.updated) : undefined;
@@ -287,9 +287,11 @@ class TransactionCall<Records extends Sized> {
     const loads = guests.flatMap((guest) => guest.prefetch(host.updated) ?? []);
     if (loads.length === 0) return;
     turn.invitedCount = loads.length;
+    const startMs = clock.now();
     const waiting = linkedAbort();
     const late = sleep(clock, waitMs, waiting.signal);
     await this.#wait(Promise.race([Promise.all(loads), late])).finally(() => waiting.end());
+    turn.guestsMs += clock.now() - startMs;
     turn.guestsMs = clock.now() - turn.startMs;
   }
 
