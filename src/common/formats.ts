@@ -76,4 +76,8 @@ export const formatFor = {
   // Release 0.10.0
   /** A new index by key has whole keys of up to 254 bytes. */
   wideKeys: 9,
+
+  // Release 0.11.0
+  /** A queue's settings for tenants. */
+  tenants: 10,
 } as const;

@@ -26,6 +26,9 @@ export const boundedGaugeTable = {
   proglog_queue_oldest_seconds: {
     help: "Time since the oldest waiting job became due, by log and queue, on the leader.",
   },
+  proglog_queue_tenant_limited: {
+    help: "1 while jobs wait only for their tenants' limits, by log and queue, on the leader.",
+  },
   proglog_series_left_out: {
     help: "Series that are missing from this scrape, because there are too many.",
   },
@@ -92,7 +95,9 @@ export function* boundedText(reading: BoundedReading): Steps<string> {
   const queueCount = queues.length + unreadQueueCount;
   const ofCursors = cursors.length + cursors.filter(({ deleted }) => deleted !== undefined).length;
   const ofIndexes = logs.filter(({ indexBytes = 0 }) => indexBytes > 0).length;
-  const all = queueCount * seriesPerQueue + ofCursors + logs.length * seriesPerLog + ofIndexes;
+  const ofTenants = queues.filter(({ tenantLimited }) => tenantLimited === true).length;
+  const ofQueues = queueCount * seriesPerQueue + ofTenants;
+  const all = ofQueues + ofCursors + logs.length * seriesPerLog + ofIndexes;
   add(["proglog_series_left_out", {}, all - shown]);
   return Object.entries(boundedGaugeTable)
     .map(([name, { help }]) => {
@@ -152,6 +157,9 @@ function seriesOf(subject: Subject): Series[] {
       state === "skipped" ? lostCountOf(subject) : subject[state],
     ]),
     ["proglog_queue_oldest_seconds", { log, queue }, subject.oldestMs / 1000],
+    ...(subject.tenantLimited
+      ? [["proglog_queue_tenant_limited", { log, queue }, 1] as const]
+      : []),
   ];
 }
 

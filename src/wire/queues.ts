@@ -88,8 +88,15 @@ export const historyPage = [
   }),
 ] as const;
 
-function eventsToWire(events: string | null | undefined): string | undefined {
-  return events === null ? "" : events;
+/** On the wire, an empty string turns these settings off. */
+function textsToWire({
+  events,
+  tenantSeparator,
+}: api.PutQueueRequest["settings"]): Record<"events" | "tenantSeparator", string | undefined> {
+  return {
+    events: events === null ? "" : events,
+    tenantSeparator: tenantSeparator === null ? "" : tenantSeparator,
+  };
 }
 
 export function putToWire(request: api.PutQueueRequest): gen.PutQueueRequest {
@@ -100,7 +107,7 @@ export function putToWire(request: api.PutQueueRequest): gen.PutQueueRequest {
     settings: {
       ...request.settings,
       deadMs: longToWire(request.settings.deadMs),
-      events: eventsToWire(request.settings.events),
+      ...textsToWire(request.settings),
     },
     from:
       typeof value === "number"
@@ -118,6 +125,7 @@ export function putFromWire(wire: gen.PutQueueRequest): api.PutQueueRequest {
       ...settings,
       deadMs: longFromWire(deadMs, "dead_ms"),
       events: settings.events === "" ? null : settings.events,
+      tenantSeparator: settings.tenantSeparator === "" ? null : settings.tenantSeparator,
       order: order === undefined ? order : oneOf(order, "order", "key", "none"),
       only: only === undefined ? only : oneOf(only, "only", "all", "newest"),
     },
@@ -134,7 +142,7 @@ export function queueToWire(queue: api.QueueStatus): gen.Queue {
   const oldestMs = Math.round(queue.oldestMs);
   return {
     ...queue,
-    settings: { ...queue, deadMs: BigInt(queue.deadMs), events: eventsToWire(queue.events) },
+    settings: { ...queue, deadMs: BigInt(queue.deadMs), ...textsToWire(queue) },
     oldestMs,
     counting: queue.counting === true,
     erased: queue.erased ?? 0,
@@ -143,10 +151,8 @@ export function queueToWire(queue: api.QueueStatus): gen.Queue {
 }
 
 export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
-  const { log, name, id, settings, counting, provisional, erased, ...counts } = present(
-    wire,
-    "queue",
-  );
+  const { log, name, id, settings, counting, provisional, tenantLimited, erased, ...counts } =
+    present(wire, "queue");
   const all = { ...settings, deadMs: Number(settings?.deadMs) } as api.QueueSettings;
   return {
     log,
@@ -154,9 +160,11 @@ export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
     id,
     ...all,
     ...(all.events === "" && { events: null }),
+    ...(all.tenantSeparator === "" && { tenantSeparator: null }),
     ...counts,
     ...(counting && { counting }),
     ...(provisional === true && { provisional }),
+    ...(tenantLimited === true && { tenantLimited }),
     ...(erased > 0 && { erased }),
   };
 }
@@ -248,11 +256,14 @@ export function conditionFromWire({ key, lastOffset, unique }: gen.KeyCondition)
 
 /** An older server would ignore `error`, and select all dead jobs. It refuses this state. */
 const deadWithError = "dead-with-error";
+/** The same for `keyPrefix`, with any state. */
+const withPrefix = "-with-prefix";
 
 export function selectionToWire<Request extends api.JobSelection>(
   request: Request,
 ): Request & Pick<gen.ListJobsRequest, "queue" | "selection"> {
-  const state = request.error === undefined ? request.state : `${request.state}-with-error`;
+  const plain = request.error === undefined ? request.state : `${request.state}-with-error`;
+  const state = request.keyPrefix === undefined ? plain : `${plain}${withPrefix}`;
   return {
     ...named(request),
     selection: { ...request, state, offsets: listToWire(request.offsets?.map(BigInt)) },
@@ -260,7 +271,13 @@ export function selectionToWire<Request extends api.JobSelection>(
 }
 
 export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
-  const { state, offsets, key, hasFailed, error } = present(wire.selection, "selection");
+  const given = present(wire.selection, "selection");
+  const { offsets, key, keyPrefix, hasFailed, error } = given;
+  if (given.state.endsWith(withPrefix) !== (keyPrefix !== undefined)) {
+    const detail = `The field "key_prefix" needs a state that ends with ${withPrefix}, and vice versa.`;
+    throw new ProglogError("invalid-request", detail);
+  }
+  const state = keyPrefix === undefined ? given.state : given.state.slice(0, -withPrefix.length);
   if ((state === deadWithError) !== (error !== undefined)) {
     const detail = `The field "error" and the state ${deadWithError} must be used together.`;
     throw new ProglogError("invalid-request", detail);
@@ -270,7 +287,7 @@ export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
     state: oneOf(plain, "state", "dead", "delayed", "waiting", "active", "any"),
     offsets: offsets?.items.map((offset) => offsetFrom(offset, "offsets")),
   };
-  return { ...present(wire.queue, "queue"), ...selection, key, hasFailed, error };
+  return { ...present(wire.queue, "queue"), ...selection, key, keyPrefix, hasFailed, error };
 }
 
 export function statusToWire(job: api.JobStatus): gen.GetJobResponse {

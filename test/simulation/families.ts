@@ -18,6 +18,7 @@ import {
   withLongJobs,
   withQueues,
 } from "./model/queues/plan.js";
+import { withTenants } from "./model/queues/tenants.js";
 import { withRemoval } from "./model/removal/plan.js";
 import { withSchedules } from "./model/schedules/plan.js";
 import { withTransactions } from "./model/transactions.js";
@@ -55,6 +56,7 @@ const families = {
   queues: ofModel(4_000_000, seldomDamaged(withQueues)),
   crashes: { salt: 4_500_000, steps: 7000, extend: crashPlan },
   jobs: ofModel(4_700_000, jobPlan),
+  tenants: ofModel(26_000_000, tenantPlan, 5000),
   events: ofModel(4_800_000, eventPlan),
   kafka: ofModel(5_000_000, seldomDamaged(withKafka)),
   "bad-day": ofModel(6_000_000, seldomDamaged(badQueues)),
@@ -146,6 +148,12 @@ function carelessPlan(
   nodeCount = random.pick([1, 1, 1, 3]),
 ): Plan {
   return withCareless(modelPlan(plan, nodeCount));
+}
+
+function tenantPlan(plan: Plan, random: SeededRandom): Plan {
+  const others = [jobPlan, jobPlan, takeoverPlan, eventPlan];
+  const controlled = (): Plan => withControls(withJobOptions(withQueues(plan)));
+  return withTenants(random.chance(0.3) ? controlled() : random.pick(others)(plan, random));
 }
 
 function transactionPlan(plan: Plan, random: SeededRandom, nodeCount = random.pick([1, 3])): Plan {

@@ -48,6 +48,7 @@ const settingFlags = {
 const jobFlags = {
   offset: { ...textFlag, describe: "Select jobs by offset, comma-separated" },
   key: { ...textFlag, describe: "Select the jobs of this key" },
+  "key-prefix": { ...textFlag, describe: "Select jobs whose key starts with this string" },
   error: { ...textFlag, describe: "Select dead jobs whose error contains this string" },
   all: { boolean: true, describe: "retry, drop: all jobs; list: all logs" },
   delayed: { boolean: true, describe: "retry, drop: delayed jobs, not dead ones" },
@@ -72,12 +73,12 @@ const actions = {
   job: ["wait", "key", "results"],
   history: ["key"],
   finished: ["before", "limit"],
-  waiting: ["offset", "key", "limit"],
-  active: ["offset", "key", "limit"],
-  dead: ["offset", "key", "error", "limit"],
-  delayed: ["offset", "key", "limit"],
-  retry: ["offset", "key", "error", "all", "delayed"],
-  drop: ["offset", "key", "error", "all", "delayed", "state"],
+  waiting: ["offset", "key", "key-prefix", "limit"],
+  active: ["offset", "key", "key-prefix", "limit"],
+  dead: ["offset", "key", "key-prefix", "error", "limit"],
+  delayed: ["offset", "key", "key-prefix", "limit"],
+  retry: ["offset", "key", "key-prefix", "error", "all", "delayed"],
+  drop: ["offset", "key", "key-prefix", "error", "all", "delayed", "state"],
 };
 type Action = keyof typeof actions;
 
@@ -93,6 +94,7 @@ export const queuesCommand: ProglogCommand = {
     ["proglog queues history senders 7", "each attempt of that job"],
     ["proglog queues dead senders --log emails", "the dead-letter queue (DLQ)"],
     ["proglog queues retry senders --key ann", "retry this key's dead jobs"],
+    ["proglog queues retry q --key-prefix acme/", "retry one tenant's dead jobs"],
     ["proglog queues drop senders --delayed --all", "cancel all delayed jobs"],
     ["proglog queues drop q --state any --key ann", "cancel all jobs with this key"],
   ],
@@ -159,7 +161,9 @@ function planOf(split: SplitArguments) {
     throw new UsageError("Use either --all or --log.");
   }
   if (taken.includes("delayed") && isSelected === isOn(split, "all")) {
-    throw new UsageError(`queues ${action} needs either --all, or --offset, --key or --error.`);
+    throw new UsageError(
+      `queues ${action} needs either --all, or --offset, --key, --key-prefix or --error.`,
+    );
   }
   if ("state" in split && "delayed" in split) {
     throw new UsageError("Use either --state or --delayed.");
@@ -191,7 +195,11 @@ function planOf(split: SplitArguments) {
 /** @throws UsageError */
 function selectionOf(split: SplitArguments) {
   const offsets = textsOf(split, "offset").flatMap((list) => list.split(","));
-  const [key, error] = [textOf(split, "key"), textOf(split, "error")];
+  const key = textOf(split, "key");
+  const keyPrefix = textOf(split, "key-prefix");
+  const error = textOf(split, "error");
+  if (keyPrefix === "")
+    throw new UsageError("--key-prefix can't be empty, because that would select all jobs.");
   if (error === "")
     throw new UsageError("--error can't be empty, because that would select all jobs.");
   const isDead = !isOn(split, "delayed") && (textOf(split, "state") ?? "dead") === "dead";
@@ -199,6 +207,7 @@ function selectionOf(split: SplitArguments) {
   return {
     ...(offsets.length > 0 && { offsets: offsets.map((one) => offsetOf("offset", one.trim())) }),
     ...(key !== undefined && { key }),
+    ...(keyPrefix !== undefined && { keyPrefix }),
     ...(error !== undefined && { error }),
   };
 }

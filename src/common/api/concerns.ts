@@ -15,7 +15,8 @@ const oldestWarnedMs = 60_000;
 export interface WatchedQueue
   extends
     Pick<QueueStatus, "log" | "name" | "paused" | "activeMax" | "startsMax" | "workers">,
-    Pick<QueueStatus, "waiting" | "active" | "dead" | "skipped" | "erased" | "oldestMs"> {
+    Pick<QueueStatus, "waiting" | "active" | "dead" | "skipped" | "erased" | "oldestMs">,
+    Pick<QueueStatus, "tenantLimited"> {
   /** True if `startsMax` would allow more starts now. Only the leader knows that. */
   readonly hasStartsLeft?: boolean;
 }
@@ -31,6 +32,7 @@ export function lostCountOf(queue: {
 /** True if one of the queue's limits keeps its jobs from starting, as far as the caller knows. */
 function isLimited(queue: WatchedQueue): boolean {
   const { active, activeMax = 0, startsMax = 0, hasStartsLeft = false } = queue;
+  if (queue.tenantLimited === true) return true;
   return (activeMax > 0 && active >= activeMax) || (startsMax > 0 && !hasStartsLeft);
 }
 

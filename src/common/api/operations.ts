@@ -340,7 +340,8 @@ function theQueue({ log, name }: queue.InQueue): string {
   return `queue ${log}/${name}`;
 }
 
-function levelOfSelection({ state, hasFailed, error }: queue.JobSelection): number {
+function levelOfSelection({ state, hasFailed, error, keyPrefix }: queue.JobSelection): number {
+  if (keyPrefix !== undefined) return 11;
   if (error !== undefined) return 7;
   return (state === "dead" || state === "delayed") && hasFailed === undefined ? 3 : 4;
 }
@@ -350,8 +351,8 @@ function theSchedule({ log, name }: schedule.InSchedule): string {
 }
 
 /** Each selection is a subject, so that calls about different keys don't hold each other up. */
-function theJobs({ log, name, key, offsets, error }: queue.JobSelection): string {
-  return `jobs ${JSON.stringify([log, name, key, offsets, error])}`;
+function theJobs({ log, name, key, offsets, error, keyPrefix }: queue.JobSelection): string {
+  return `jobs ${JSON.stringify([log, name, key, offsets, error, keyPrefix])}`;
 }
 
 /** A reader's claims and commits have no subject. Their `id`, `epoch` and `from` order them. */

@@ -47,6 +47,21 @@ export interface QueueSettings {
    * null, which is off.
    */
   readonly events?: string | null;
+  /**
+   * A job's key up to this string, such as `/`, names its tenant. The tenant with the fewest running
+   * jobs starts the next one. Default null, which is off.
+   */
+  readonly tenantSeparator?: string | null;
+  /**
+   * Maximum number of jobs that one tenant runs at once; 0 is no limit. Needs `tenantSeparator`.
+   * Default 0.
+   */
+  readonly tenantActiveMax?: number;
+  /**
+   * The minimum time between two starts of one tenant. Needs `tenantSeparator`. Default 0, at most a
+   * minute.
+   */
+  readonly tenantIntervalMs?: number;
 }
 
 export type QueueSettingName = keyof QueueSettings;
@@ -61,8 +76,8 @@ type Kind =
   | { readonly kind: "count" | "limit" | "duration"; readonly range: Range }
   /** `choices` has each value, with the dashboard's text for it. */
   | { readonly kind: "choice"; readonly choices: Readonly<Record<string, string>> }
-  /** A `log` is the name of one, or null. */
-  | { readonly kind: "switch" | "log" };
+  /** A `log` is the name of one, and a `separator` is a short string. Both may be null. */
+  | { readonly kind: "switch" | "log" | "separator" };
 
 export type QueueSettingRow = Kind & {
   readonly default: number | string | boolean | null;
@@ -79,6 +94,8 @@ export type QueueSettingRow = Kind & {
 const dayMs = 24 * 60 * 60 * 1000;
 const first = { since: 3, format: formatFor.queues } as const;
 const second = { since: 4, format: formatFor.newerQueues } as const;
+const ofTenants = { since: 11, format: formatFor.tenants } as const;
+const separatorLengthMax = 8;
 
 /** Add rows at the end, because answers and stored settings have this order. */
 export const queueSettings = {
@@ -180,6 +197,29 @@ export const queueSettings = {
     format: formatFor.queueEvents,
     flag: { name: "events", help: "log for events; --no-events: none" },
   },
+  tenantSeparator: {
+    kind: "separator",
+    default: null,
+    ...ofTenants,
+    flag: { name: "tenant-separator", help: "ends a key's tenant; --no-tenant-separator: none" },
+  },
+  tenantActiveMax: {
+    kind: "limit",
+    range: { minimum: 0, maximum: 1_000_000 },
+    default: 0,
+    ...ofTenants,
+    flag: { name: "tenant-active-max", help: "concurrency of each tenant; 0 is no limit" },
+    title: "Concurrency limit per tenant",
+  },
+  // A new leader waits for one interval, so a longer one would stop the queue after each election.
+  tenantIntervalMs: {
+    kind: "duration",
+    range: { minimum: 0, maximum: 60_000 },
+    default: 0,
+    ...ofTenants,
+    flag: { name: "tenant-interval", help: "time between a tenant's starts, such as 200ms" },
+    title: "Interval per tenant",
+  },
 } as const satisfies Record<QueueSettingName, QueueSettingRow>;
 
 export const queueSettingNames = Object.keys(queueSettings) as readonly QueueSettingName[];
@@ -251,5 +291,9 @@ function lackOf(row: QueueSettingRow, value: unknown): string | undefined {
     return words.includes(value as string) ? undefined : `"${words.join('" or "')}"`;
   }
   if (row.kind === "switch") return typeof value === "boolean" ? undefined : "true or false";
-  return value === null || typeof value === "string" ? undefined : "a log's name or null";
+  if (value === null) return undefined;
+  if (row.kind === "log") return typeof value === "string" ? undefined : "a log's name or null";
+  const isShort = typeof value === "string" && value !== "" && value.length <= separatorLengthMax;
+  if (isShort && !/\p{Surrogate}/u.test(value)) return undefined;
+  return `a string of 1 to ${separatorLengthMax} characters, such as "/", or null`;
 }

@@ -110,6 +110,8 @@ export interface QueueStatus extends QueueSettings, QueueCounts {
    * given.
    */
   readonly provisional?: true;
+  /** Set while jobs wait only for `tenantActiveMax` or `tenantIntervalMs`. */
+  readonly tenantLimited?: true;
   readonly workers: readonly { readonly name: string; readonly active: number }[];
 }
 
@@ -278,6 +280,8 @@ export interface JobSelection extends InQueue {
   readonly state: Exclude<JobStateName, "finished"> | "any";
   readonly offsets?: readonly number[] | undefined;
   readonly key?: string | undefined;
+  /** Only jobs whose key starts with this string, such as `acme/` for one tenant. */
+  readonly keyPrefix?: string | undefined;
   /** Among delayed jobs, true selects the retries, and false those that are planned for later. */
   readonly hasFailed?: boolean | undefined;
   /** Only dead jobs whose error message, code or causes contain this string (case-sensitive). */

@@ -54,7 +54,7 @@ export function lacksField(error: unknown): boolean {
   const { field } = error.fields;
   const rows = Object.entries({ ...queueSettings, ...logSettings });
   const isNewer = rows.some(([name, { since }]) => name === field && since >= ticketApiVersion);
-  return isNewer || field === "error";
+  return isNewer || field === "error" || field === "keyPrefix";
 }
 
 /**

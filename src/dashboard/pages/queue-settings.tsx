@@ -123,6 +123,19 @@ interface OfQueue {
   readonly refusal: string | undefined;
 }
 
+function tenantFacts(queue: QueueStatus): [string, string][] {
+  const { tenantSeparator, tenantActiveMax, tenantIntervalMs } = {
+    ...newerQueueDefaults,
+    ...queue,
+  };
+  if (tenantSeparator === null) return [["Tenant separator", "off"]];
+  return [
+    ["Tenant separator", visible(tenantSeparator)],
+    ["Concurrency limit per tenant", tenantActiveMax === 0 ? "no limit" : count(tenantActiveMax)],
+    ["Interval per tenant", tenantIntervalMs === 0 ? "none" : duration(tenantIntervalMs)],
+  ];
+}
+
 /** The settings of a queue. */
 export function QueueSettings(props: OfQueue): VNode {
   const { queue } = props;
@@ -150,6 +163,7 @@ export function QueueSettings(props: OfQueue): VNode {
             ["Jobs run per key", only === "newest" ? "only the newest" : "all"],
             ["Concurrency limit", activeMax === 0 ? "no limit" : count(activeMax)],
             ["Rate limit", startsMax === 0 ? "no limit" : starts],
+            ...tenantFacts(queue),
             ["Priorities", queue.priorities === true ? "on" : "off"],
             [
               "Events",

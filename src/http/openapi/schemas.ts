@@ -420,6 +420,7 @@ export const schemas = {
       erased: { ...integer, description: "How many of the skipped jobs were erased, if any" },
       counting: { const: true, description: "Some delayed jobs still count as waiting" },
       provisional: { const: true, description: "It takes the first options, even with ifNew" },
+      tenantLimited: { const: true, description: "Jobs wait only for their tenants' limits" },
     },
   ),
   JobEvent: objectOf(

@@ -42,11 +42,18 @@ const leases = listOf(text);
 const ids = { id: { ...cursorId, description: "Only if the queue still has this id" }, logId };
 const logIdParameter = query("logId", logId.description, logId);
 const idParameters = [query("id", ids.id.description, ids.id), logIdParameter] as const;
-const selection = { ...ids, offsets: listOf(integer), key: text, hasFailed: flag } as const;
+const selection = {
+  ...ids,
+  offsets: listOf(integer),
+  key: text,
+  keyPrefix: text,
+  hasFailed: flag,
+} as const;
 const selectionParameters = [
   ...idParameters,
   { ...query("offsets", "Only jobs with these offsets", selection.offsets), explode: false },
   query("key", "Only jobs with this key", text),
+  query("keyPrefix", "Only jobs whose key starts with this text, which can't be empty", text),
   query("hasFailed", "Only jobs with a failed attempt, or only those without one", flag),
 ] as const;
 

@@ -130,11 +130,13 @@ function watchedQueues(
     const { queue, log, name, settings, jobs, reserved } = row;
     const skipped = lostCountOf(row);
     const { paused, activeMax = 0, startsMax = 0 } = settings;
-    const { waiting = 0, active = 0, oldestMs = 0, workers = [] } = byId.get(queue) ?? {};
+    const reading = byId.get(queue);
+    const { waiting = 0, active = 0, oldestMs = 0, workers = [] } = reading ?? {};
     const expired = expiredBelow(log);
     return {
       ...{ log: replica.state.logTable.nameOf(log) ?? "", name, paused, activeMax, startsMax },
       ...{ dead: jobs.deadCount, skipped, waiting, active, oldestMs, workers },
+      ...(reading?.tenantLimited && { tenantLimited: true }),
       // The leader keeps the starts of the last period reserved, and few others.
       hasStartsLeft: (reserved ?? 0) < fullShare * startsMax,
       heldCount: expired === undefined ? 0 : Math.max(0, expired - jobs.firstKept),

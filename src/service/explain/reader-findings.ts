@@ -74,7 +74,9 @@ function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
   const concerns = queuesByConcern(queues);
   const unserved = worstFirst(concerns.unserved, "waiting");
   const slow = worstFirst(concerns.slow, "oldestMs");
-  const limited = worstFirst(concerns.limited, "oldestMs");
+  const allLimited = worstFirst(concerns.limited, "oldestMs");
+  const limited = allLimited.filter(({ tenantLimited }) => tenantLimited !== true);
+  const ofTenants = allLimited.filter(({ tenantLimited }) => tenantLimited === true);
   const paused = worstFirst(concerns.paused, "waiting");
   return [
     ...warning("no-workers", unserved, () => [
@@ -90,6 +92,11 @@ function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
     ...warning("queue-limited", limited, (first) => [
       `The limit activeMax or startsMax has held jobs back for up to ${timeText(first.oldestMs)} ` +
         `in ${namesOf(limited)}.`,
+      `More workers won't help. To see the limits, run ${command("show", first)}`,
+    ]).map((finding): Finding => ({ ...finding, severity: "info" })),
+    ...warning("queue-limited", ofTenants, (first) => [
+      `Jobs in ${namesOf(ofTenants)} have waited for up to ${timeText(first.oldestMs)}, only ` +
+        "because their tenants are at tenantActiveMax or tenantIntervalMs.",
       `More workers won't help. To see the limits, run ${command("show", first)}`,
     ]).map((finding): Finding => ({ ...finding, severity: "info" })),
     ...warning("queue-paused", paused, (first) => [

@@ -7,7 +7,6 @@
  * retry holds it up only in its level".
  */
 import { nextTurn } from "../../common/callbacks.js";
-import type { KeyId } from "./job-keys.js";
 import { noKey } from "./job-keys.js";
 import { priorityRanks } from "./job-priorities.js";
 import type { Lease } from "./leases.js";
@@ -16,10 +15,13 @@ import type { PriorityClassParts } from "./priority-class.js";
 import { PriorityClass } from "./priority-class.js";
 import { PriorityScanner } from "./priority-scanner.js";
 import type { KeyedJob } from "./ready-jobs.js";
+import { TenantLoads } from "./tenant-loads.js";
 
 export interface BacklogParts extends Omit<PriorityClassParts, "parking" | "isFree" | "readTo"> {
   /** True if a worker holds the job. */
   readonly isHeld: (offset: number) => boolean;
+  /** The queues that existed when this term started, and that time by the monotonic clock. */
+  readonly inherited: { readonly queues: ReadonlySet<number>; readonly atMs: number };
 }
 
 /** Maximum number of parked jobs that are loaded in one turn of the event loop. */
@@ -36,12 +38,17 @@ const searchMsMax = 1000;
 const choiceMs = 25;
 
 export class Backlog {
-  readonly #parts: PriorityClassParts;
+  readonly #parts: PriorityClassParts & BacklogParts;
   readonly #parking: Parking;
   /** The priority classes, highest first. */
   #classes: readonly PriorityClass[] = [];
   /** Undefined unless the queue has priorities. */
   #scanner: PriorityScanner | undefined;
+  /** Undefined unless the queue has tenants. */
+  #loads: TenantLoads | undefined;
+  #untrackTenants: (() => void) | undefined;
+  /** The leases that were given with another separator, so that their tenants are outdated. */
+  #olderLeases = new WeakSet<Lease>();
   /** Defined until the classes know all parked jobs. */
   #loading: Promise<void> | undefined;
   /** As in `PriorityClass`. */
@@ -68,22 +75,57 @@ export class Backlog {
   }
 
   close(): void {
+    this.#closeClasses();
+    this.#closeLoads();
+  }
+
+  #closeLoads(): void {
+    this.#loads?.close();
+    this.#untrackTenants?.();
+    this.#loads = this.#untrackTenants = undefined;
+  }
+
+  #closeClasses(): void {
     this.#scanner?.close();
     this.#searching.clear();
     for (const priorityClass of this.#classes) priorityClass.close();
   }
 
-  /** Rebuilds the priority classes from the queue's `order` and `priorities` settings. */
-  reorder(leases: Iterable<Lease>): void {
+  /** Rebuilds the priority classes from the settings `order`, `priorities` and `tenantSeparator`. */
+  reorder(leases: readonly Lease[]): void {
     const { priorities = false } = this.#parts.queue.settings;
-    this.close();
+    this.#closeClasses();
+    const loads = this.#renewLoads(leases);
+    // With tenants, no job starts before all leases are known. So the classes can read everything.
+    const freeFrom = loads === undefined ? this.#freeFrom : undefined;
     this.#classes = (priorities ? priorityRanks : [undefined]).map(
-      (rank) => new PriorityClass(this.#parts, rank, this.#freeFrom),
+      (level) => new PriorityClass(this.#parts, { level, freeFrom, loads }),
     );
     this.#scanner = priorities ? new PriorityScanner(this.#parts, this.#classes) : undefined;
-    for (const lease of leases) this.hold(lease, 1);
+    for (const lease of leases) this.#holdKey(lease, 1);
     this.#loading = this.#load(this.#classes);
     this.#parts.tasks.start("parked", async () => this.#whenLoaded());
+  }
+
+  /** Starts to count tenants again if their separator has changed. */
+  #renewLoads(leases: readonly Lease[]): TenantLoads | undefined {
+    const { queue, index, inherited } = this.#parts;
+    const separator = queue.settings.tenantSeparator ?? undefined;
+    if (separator === this.#loads?.separator) return this.#loads;
+    this.#closeLoads();
+    this.#olderLeases = new WeakSet(leases);
+    if (separator === undefined) return undefined;
+    this.#untrackTenants = index.trackTenants(queue.log, separator);
+    this.#loads = new TenantLoads({
+      ...this.#parts,
+      separator,
+      inheritedMs: inherited.queues.has(queue.queue) ? inherited.atMs : -Infinity,
+      onLoad: (tenant, hasStarted) => {
+        for (const priorityClass of this.#classes) priorityClass.loadChanged(tenant, hasStarted);
+      },
+    });
+    for (const { offset, settling } of leases) if (!settling) this.#loads.adopted(offset);
+    return this.#loads;
   }
 
   async #load(classes: readonly PriorityClass[]): Promise<void> {
@@ -119,9 +161,11 @@ export class Backlog {
     return this.#classes.length > 1 && this.#parking.fullness > 1 / 2;
   }
 
-  /** True while a class is reading. A job that starts meanwhile may overtake a more urgent one. */
+  /** True while a class is reading. A job that starts meanwhile may overtake a better one. */
   get isSearching(): boolean {
-    return this.#searching.size > 0;
+    const isReading = ({ tenants, lines }: PriorityClass): boolean =>
+      tenants !== undefined && (tenants.hasPostponed || lines.gap !== undefined);
+    return this.#searching.size > 0 || this.#classes.some(isReading);
   }
 
   /** Call this once every lease is known. */
@@ -131,24 +175,56 @@ export class Backlog {
   }
 
   /** Call this when a lease has begun (1) or ended (-1). */
-  hold({ offset, key, hash }: Lease, change: 1 | -1): void {
+  hold(lease: Lease, change: 1 | -1): void {
+    const { offset, tenant } = lease;
+    this.#holdKey(lease, change);
+    if (change > 0) this.#leaseCount += 1;
+    else this.#offer(offset);
+    if (change < 0) this.#loads?.ended(offset);
+    else if (tenant === undefined) this.#loads?.adopted(offset);
+    else this.#loads?.started(offset, tenant);
+  }
+
+  #holdKey({ key, hash }: Lease, change: 1 | -1): void {
     for (const { lines } of this.#classes) {
       if (key !== undefined) lines.hold(key, change);
       else if (hash !== noKey) lines.holdHash(hash, change);
     }
-    if (change > 0) this.#leaseCount += 1;
-    else this.#offer(offset);
+  }
+
+  /** Call this when the end of leased jobs is reported, before it's committed. */
+  ran(leases: readonly Lease[]): void {
+    if (this.#loads === undefined) return;
+    for (const { offset } of leases) this.#loads.ended(offset);
+    this.#parts.onChange();
+  }
+
+  /** Call this when other settings than those of `reorder` have changed. */
+  limitsChanged(): void {
+    this.#loads?.limitsChanged();
+  }
+
+  /** True if tenants have limits, so that workers must not take jobs ahead. */
+  get limitsTenants(): boolean {
+    return this.#loads?.hasLimits === true;
+  }
+
+  /** True if jobs wait for their tenants' limits, and no other tenant has a job to start. */
+  get waitsForTenantLimits(): boolean {
+    const all = this.#classes.flatMap(({ tenants }) => tenants ?? []);
+    return all.some((one) => one.limitedCount > 0) && !all.some((one) => one.hasCandidates);
   }
 
   /**
    * True if ending a lease may unblock a job that should start before `first`. The classes have
    * read that far, so their `ReadyJobs` know every such job.
    */
-  holdsUpBetter({ offset, key, hash }: Lease, first: KeyedJob): boolean {
+  holdsUpBetter({ offset, key, hash, tenant }: Lease, first: KeyedJob): boolean {
     if (key === undefined) return hash !== noKey;
     for (const { level, lines } of this.#classes) {
       const next = lines.behind({ offset, key });
-      if (level === first.level) return next < first.offset;
+      if (level === first.level)
+        return tenant === first.tenant ? next < first.offset : next < Infinity;
       if (next < Infinity) return true;
     }
     return false;
@@ -158,11 +234,20 @@ export class Backlog {
     for (const { lines } of this.#classes) lines.offer(offset);
   }
 
-  /** Call this when the table has changed a job. @param heldKey Its key, if a lease has it. */
-  follow(offset: number, heldKey?: KeyId): void {
+  /** Call this when the table has changed a job. @param lease Its lease, if it has one. */
+  follow(offset: number, lease?: Lease): void {
     const job = this.#parts.queue.jobs.parked(offset);
+    const held = job && lease && this.#heldJob(lease);
     for (const priorityClass of this.#classes)
-      priorityClass.follow(offset, job && priorityClass.has(job) ? job : undefined, heldKey);
+      priorityClass.follow(offset, job && priorityClass.has(job) ? job : undefined, held);
+  }
+
+  /** Undefined if the job's record must be read to find its key or its tenant. */
+  #heldJob(lease: Lease): KeyedJob | undefined {
+    const { offset, key, tenant } = lease;
+    if (key === undefined) return undefined;
+    if (this.#loads === undefined) return { offset, key };
+    return this.#olderLeases.has(lease) ? undefined : { offset, key, tenant };
   }
 
   /** Call this when a trim has skipped jobs. */
@@ -178,6 +263,8 @@ export class Backlog {
         leftMs,
         priorityClass.wake((offsets) => void this.#dropOld(offsets)),
       );
+    if (this.#loading === undefined && this.#parts.queue.workers.size > 0)
+      for (const priorityClass of this.#classes) priorityClass.readAhead();
     if (this.#scanner === undefined) return leftMs;
     this.#scanner.follow();
     if (!this.#choice.isOpen) this.#choice.untilMs = -Infinity;
@@ -258,6 +345,8 @@ export class Backlog {
   /** The job to start next. If it has to be read first, starts that and returns undefined. */
   get first(): KeyedJob | undefined {
     if (this.#loading !== undefined) return undefined;
+    if (this.#loads && (!this.#loads.checkKnown() || this.#freeFrom !== undefined))
+      return undefined;
     return this.#classes.length === 1 ? this.#classes[0]?.first : this.#choose();
   }
 
@@ -276,7 +365,7 @@ export class Backlog {
       this.#choice.isOpen = this.#mustAwait(priorityClass, job, nowMs);
       if (this.#choice.isOpen) return undefined;
       if (job === undefined || job.offset > (best?.offset ?? Infinity)) continue;
-      best = { offset: job.offset, key: job.key, level: priorityClass.level };
+      best = { offset: job.offset, key: job.key, level: priorityClass.level, tenant: job.tenant };
       if (!wantsOldest) break;
     }
     return best;

@@ -56,7 +56,18 @@ export function checkChange({ action, state }: api.ChangeJobsRequest): void {
   );
 }
 
-export function checkSelection({ offsets = [], error }: api.JobSelection): void {
+/** @param settings All settings of a queue, as they would be after a change. */
+export function checkTenantLimits(settings: Partial<api.QueueSettings>): void {
+  for (const name of ["tenantActiveMax", "tenantIntervalMs"] as const) {
+    check(
+      (settings[name] ?? 0) === 0 || typeof settings.tenantSeparator === "string",
+      `${name} needs tenantSeparator. Set that too, or set ${name} to 0.`,
+    );
+  }
+}
+
+export function checkSelection({ offsets = [], error, keyPrefix }: api.JobSelection): void {
+  check(keyPrefix !== "", "keyPrefix can't be empty, because that would select all jobs.");
   checkErrorText(error, "error");
   checkRange("items", offsets.length, "The number of offsets");
   check(offsets.every(isCount), "offsets must be integers from 0 to 2^53-1.");

@@ -45,7 +45,7 @@ import type { Waiting } from "./waiting-calls.js";
 
 export interface DispatcherParts extends Pick<
   BacklogParts,
-  "reader" | "index" | "room" | "limits"
+  "reader" | "index" | "room" | "limits" | "inherited"
 > {
   readonly replica: Replica;
   readonly clock: Clock;
@@ -209,7 +209,7 @@ export class Dispatcher {
 
   #jobChanged(offset: number, isCancelled: boolean): void {
     const lease = this.holders.leases.get(offset);
-    this.backlog.follow(offset, lease?.key);
+    this.backlog.follow(offset, lease);
     this.isolation.putBack(offset);
     this.#singleAttemptJobs.delete(offset);
     this.events.jobChanged(offset);
@@ -244,9 +244,9 @@ export class Dispatcher {
     if (skipped > before.skipped || settings !== before.settings) this.isolation.putAllBack();
     // A trim finishes jobs, and so may the queue's first options.
     for (const offset of this.#watchers.keys()) this.#notify(offset);
-    const { order, priorities = false } = before.settings;
-    if (settings.order !== order || (settings.priorities ?? false) !== priorities)
-      this.backlog.reorder(this.holders.leases.values());
+    if (orderingOf(settings) !== orderingOf(before.settings))
+      this.backlog.reorder([...this.holders.leases.values()]);
+    if (settings !== before.settings) this.backlog.limitsChanged();
     if (settings.leaseMs < before.settings.leaseMs) this.#wakeAt(this.parts.clock.now());
     this.#pumpSoon();
   }
@@ -444,7 +444,7 @@ export class Dispatcher {
       const cancelled = this.holders.tellCancelled(worker);
       const extras = {
         ...(cancelled.length > 0 && { cancelled }),
-        ...(this.#throttle.isOn && { isLimited: true }),
+        ...((this.#throttle.isOn || this.backlog.limitsTenants) && { isLimited: true }),
       };
       const waitedMs = Math.floor(time.grantedMs - startMs);
       return { jobs, leaseMs: time.leaseMs, waitedMs, turn, ...extras };
@@ -622,6 +622,7 @@ export class Dispatcher {
         },
       );
       for (const lease of some) lease.settling = settling;
+      this.backlog.ran(some);
       entries.push(settling);
     }
     await Promise.all(entries);
@@ -658,6 +659,11 @@ export class Dispatcher {
     });
     return this.#settle([...byLease.keys()], changeOf, this.#supportsJobOptions);
   }
+}
+
+/** The settings that decide how the backlog is arranged. */
+function orderingOf({ order, priorities, tenantSeparator }: api.QueueSettings): string {
+  return JSON.stringify([order, priorities === true, tenantSeparator ?? null]);
 }
 
 /** A call settles its jobs in several steps, so after an error some may be settled. */

@@ -14,7 +14,6 @@ import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import { workerCountMax } from "../../state-machine/queues/queue-table.js";
 import type { BacklogParts } from "./backlog.js";
-import type { KeyId } from "./job-keys.js";
 import { hashOf } from "./job-keys.js";
 import type { Lease, LeaseName, Worker } from "./leases.js";
 import { isNewer, leaseTermFloor, leaseText, parseLease } from "./leases.js";
@@ -168,15 +167,17 @@ export class Holders {
     return Math.min(this.#parts.queue.settings.leaseMs, worker?.leaseMsMax ?? Infinity);
   }
 
-  grant(worker: Worker, { offset, key }: KeyedJob, attempt: number): Lease {
+  grant(worker: Worker, job: KeyedJob, attempt: number): Lease {
+    const { offset, key } = job;
     const hash = hashOf(key);
     worker.turn = this.#nextTurn();
     const { queue } = this.#parts.queue;
     const name = { queue, offset, attempt, hash, term: this.#term, serial: this.#serial };
-    return this.#begin(worker, name, key);
+    return this.#begin(worker, name, job);
   }
 
-  #begin(worker: Worker, name: LeaseName, key?: KeyId): Lease {
+  #begin(worker: Worker, name: LeaseName, job?: KeyedJob): Lease {
+    const { key, tenant } = job ?? {};
     const { clock, onLease } = this.#parts;
     const leaseMs = this.leaseMsOf(worker);
     const { queue, offset, attempt, hash, term, serial } = name;
@@ -184,7 +185,20 @@ export class Holders {
     const untilMs = Math.max(clock.now() + leaseMs, this.#awaited.get(worker.id) ?? 0);
     const text = leaseText(name);
     const over = key === undefined && this.#isFinished(offset) ? ("finished" as const) : undefined;
-    const lease = { queue, offset, attempt, hash, key, term, serial, text, worker, untilMs, over };
+    const lease = {
+      queue,
+      offset,
+      attempt,
+      hash,
+      key,
+      tenant,
+      term,
+      serial,
+      text,
+      worker,
+      untilMs,
+      over,
+    };
     assert(!this.leases.has(offset), "a job has at most one lease");
     this.leases.set(offset, lease);
     worker.leases.set(text, lease);

@@ -9,11 +9,13 @@ import type { LogRecord } from "../../common/record.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Dispatcher } from "./dispatcher.js";
 import { answerBytesMax, isJob, jobOf } from "./job-records.js";
-import { selectJobs } from "./job-search.js";
+import { hasKey, selectJobs } from "./job-search.js";
 import { describeJob, hasEnded, inState, stateOf } from "./job-states.js";
 
 /** How long a call waits for workers to tell a new leader which jobs they run. */
 const knownWaitMs = 2000;
+/** A page ends after this many other jobs, so that a rare `keyPrefix` doesn't time out. */
+const skippedJobsMax = 20_000;
 /** Limits for listing finished jobs: offsets per page and per step, and records per read. */
 const backwards = { pageOffsets: 1_000_000, stepOffsets: 1024, records: 16 };
 
@@ -61,9 +63,16 @@ export async function listJobs(
   if (state !== "dead" && state !== "delayed") await whenKnown(dispatcher);
   const jobs: api.ListedJob[] = [];
   let bytes = 0;
-  for await (const offsets of selectJobs(dispatcher, request, { from, to: endOf(dispatcher) })) {
+  let skippedCount = 0;
+  // This loop reads the records anyway, so it checks the prefix itself.
+  const selection = { ...request, keyPrefix: undefined };
+  for await (const offsets of selectJobs(dispatcher, selection, { from, to: endOf(dispatcher) })) {
     for await (const records of parts.reader.records(queue.log, offsets)) {
       for (const record of records) {
+        if (!hasKey(record, request)) {
+          if ((skippedCount += 1) > skippedJobsMax) return { jobs, next: record.offset };
+          continue;
+        }
         if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset };
         const job = describeJob(dispatcher, jobOf(record, parts.replica.nowMs()));
         if (job.state === "finished" || (state !== "any" && job.state !== state)) continue;

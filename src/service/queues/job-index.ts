@@ -1,6 +1,6 @@
 /**
- * Caches the fields of records that queues need to choose the next job: key, priority and delay.
- * All queues of the node share the cache, so a thousand queues on one log read its backlog once.
+ * Caches the fields of records that queues need to choose the next job: key, tenant, priority and
+ * delay. All queues of the node share the cache, so a thousand queues on one log read its backlog once.
  *
  * Invariant: the cache has a limit for the whole node. A block may vanish between two turns of the
  * event loop, so nobody keeps one.
@@ -26,6 +26,8 @@ import { keyIdAt, noKey } from "./job-keys.js";
 import { priorityRankAt } from "./job-priorities.js";
 import type { JobReader } from "./job-reader.js";
 import { isJob, jobOf, noJobAt } from "./job-records.js";
+import type { TenantId } from "./tenant-ids.js";
+import { tenantAt } from "./tenant-ids.js";
 
 /** A block ends at the next multiple of this many offsets, at the latest. */
 const blockJobs = 1024;
@@ -44,6 +46,8 @@ export interface Block {
   /** The first offset. */
   readonly from: number;
   readonly keys: readonly KeyId[];
+  /** The tenants, in the order of `keys`, for each separator that the log's queues have. */
+  readonly tenants: ReadonlyMap<string, TenantId[]> | undefined;
   /** The priority ranks, in the order of `keys`; undefined if all are 0. */
   readonly levels: Int8Array | undefined;
   /** The distinct keys; undefined if there are more than `fewKeysMax`. */
@@ -75,11 +79,27 @@ export class JobIndex {
   readonly #ages = new Map<CachedBlock, number>();
   /** By log and block. */
   readonly #loading = new Map<string, Promise<void>>();
+  /** By log: the separators of tenants, each with the number of its users. */
+  readonly #separators = new Map<number, Map<string, number>>();
   #size = 0;
 
   constructor(replica: Replica, reader: JobReader) {
     this.#reader = reader;
     this.#replica = replica;
+  }
+
+  /** Gives all blocks of a log the tenants for a separator, until the returned function is called. */
+  trackTenants(log: number, separator: string): () => void {
+    const counts = this.#separators.get(log) ?? new Map<string, number>();
+    this.#separators.set(log, counts.set(separator, (counts.get(separator) ?? 0) + 1));
+    for (const block of this.#logs.get(log)?.values() ?? [])
+      if (block.tenants?.has(separator) !== true) this.#remove(log, block);
+    return () => {
+      const count = (counts.get(separator) ?? 0) - 1;
+      if (count > 0) counts.set(separator, count);
+      else counts.delete(separator);
+      if (counts.size === 0) this.#separators.delete(log);
+    };
   }
 
   /** The block with this offset. If there is none, call `load`. */
@@ -155,6 +175,13 @@ export class JobIndex {
     eachKeySpan(records, (start, end, ordinal) => {
       keys[first + ordinal] = keyIdAt(records, start, end);
     });
+    for (const [text, tenants] of block.tenants ?? []) {
+      const separator = Buffer.from(text);
+      for (let at = 0; at < count; at += 1) tenants.push(noKey);
+      eachKeySpan(records, (start, end, ordinal) => {
+        tenants[first + ordinal] = tenantAt(records, { start, end }, separator);
+      });
+    }
     for (let at = first; at < keys.length && block.fewKeys !== undefined; at += 1) {
       const key = present(keys[at], "a block has a key for each record");
       if (block.fewKeys.includes(key)) continue;
@@ -187,7 +214,16 @@ export class JobIndex {
     const near = this.#near(log, from);
     if (near !== undefined) this.#remove(log, near);
     const generation = this.#generationOf(log);
-    const block = { from, generation, keys: [], fewKeys: [], timed: undefined, levels: undefined };
+    const separators = this.#separators.get(log)?.keys();
+    const block: CachedBlock = {
+      from,
+      generation,
+      keys: [],
+      tenants: separators && new Map(Array.from(separators, (separator) => [separator, []])),
+      fewKeys: [],
+      timed: undefined,
+      levels: undefined,
+    };
     const blocks = this.#logs.get(log) ?? new Map<number, CachedBlock>();
     this.#logs.set(log, blocks.set(Math.floor(from / blockJobs), block));
     this.#ages.set(block, log);
@@ -204,8 +240,7 @@ export class JobIndex {
   }
 }
 
-function sizeOf({ keys, timed, levels }: Block): number {
-  return (
-    sizes.block + keys.length + (levels?.length ?? 0) / 8 + (timed?.size ?? 0) * sizes.timedJob
-  );
+function sizeOf({ keys, tenants, timed, levels }: Block): number {
+  const idCount = keys.length * (1 + (tenants?.size ?? 0));
+  return sizes.block + idCount + (levels?.length ?? 0) / 8 + (timed?.size ?? 0) * sizes.timedJob;
 }

@@ -4,10 +4,12 @@
  *
  * The log's index finds a rare key among millions of jobs. The queue's table finds a few unfinished
  * jobs among millions of records of one key. So a search by key takes steps in both, and each
- * continues where the other has stopped. The table also covers whatever the index lacks.
+ * continues where the other has stopped. The table also covers whatever the index lacks. A search
+ * by the start of a key reads the record of every job in the selected state.
  */
 import type * as api from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
+import type { LogRecord } from "../../common/record.js";
 import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.js";
 import { DamageError } from "../../storage/damage.js";
 import { DiskError } from "../../storage/disk/disk.js";
@@ -38,15 +40,14 @@ export async function* selectJobs(
   selection: api.JobSelection,
   range: Range,
 ): AsyncGenerator<number[], void> {
-  const { key } = selection;
   const group: number[] = [];
   for await (const some of candidates(dispatcher, selection, range)) {
     const inRange = some.filter((offset) => offset < range.to);
     group.push(...inState(dispatcher, selection, inRange));
     while (group.length >= changeJobsMax)
-      yield await withKey(dispatcher, key, group.splice(0, changeJobsMax));
+      yield await withKey(dispatcher, selection, group.splice(0, changeJobsMax));
   }
-  yield await withKey(dispatcher, key, group);
+  yield await withKey(dispatcher, selection, group);
 }
 
 /** Yields a superset of the selected jobs' offsets, ascending. */
@@ -120,15 +121,23 @@ async function withHash(
   return found;
 }
 
+/** True if a record has the selected key, and the selected start of a key. */
+export function hasKey(record: LogRecord, { key, keyPrefix }: api.JobSelection): boolean {
+  if (key !== undefined && record.key !== key) return false;
+  if (keyPrefix === undefined || record.key?.startsWith(keyPrefix) === true) return true;
+  // A key from Kafka's clients may have a tenant, and then bytes that aren't text.
+  return record.keyBytes !== undefined && Buffer.from(record.keyBytes).indexOf(keyPrefix) === 0;
+}
+
 async function withKey(
   { queue, parts }: Dispatcher,
-  key: string | undefined,
+  selection: api.JobSelection,
   offsets: number[],
 ): Promise<number[]> {
-  if (key === undefined) return offsets;
+  if (selection.key === undefined && selection.keyPrefix === undefined) return offsets;
   const found: number[] = [];
   for await (const records of parts.reader.records(queue.log, offsets)) {
-    for (const record of records) if (record.key === key) found.push(record.offset);
+    for (const record of records) if (hasKey(record, selection)) found.push(record.offset);
   }
   return found;
 }

@@ -9,6 +9,7 @@ import type { JobRules } from "../../common/api/job-options.js";
 import type { AttemptFacts, JobStep } from "../../state-machine/queues/queue-table.js";
 import type { MachineState } from "../../state-machine/state-machine.js";
 import type { KeyId } from "./job-keys.js";
+import type { TenantId } from "./tenant-ids.js";
 
 export interface LeaseName extends JobStep {
   /** The hash of the job's key. */
@@ -58,6 +59,8 @@ export interface Lease extends LeaseName, ReadJob {
   readonly worker: Worker;
   /** undefined if an earlier leader gave the lease, because its text has only the hash. */
   readonly key: KeyId | undefined;
+  /** Set if the queue had tenants when this leader gave the lease. */
+  readonly tenant?: TenantId | undefined;
   /** When the lease expires, by the monotonic clock. */
   untilMs: number;
   /** True if other jobs came before this one in its response, until the worker reports it. */

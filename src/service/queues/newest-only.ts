@@ -53,10 +53,14 @@ export class NewestOnly {
     this.#rank = first.level ?? 0;
     const offsets: number[] = [];
     const frees: (() => void)[] = [];
-    for (let job: KeyedJob | undefined = first; job !== undefined; job = backlog.first) {
-      if (job.level !== first.level) break;
-      frees.push(backlog.keep([job.offset]));
-      if (offsets.push(job.offset) >= Math.min(wanted, changeJobsMax)) break;
+    // Which tenant comes next depends on this start, and setting a job aside would cost its turn.
+    if (first.tenant !== undefined) offsets.push(first.offset);
+    else {
+      for (let job: KeyedJob | undefined = first; job !== undefined; job = backlog.first) {
+        if (job.level !== first.level) break;
+        frees.push(backlog.keep([job.offset]));
+        if (offsets.push(job.offset) >= Math.min(wanted, changeJobsMax)) break;
+      }
     }
     offsets.sort((one, other) => one - other);
     tasks.start("newest", async () =>

@@ -8,6 +8,9 @@
  * - Parked jobs are fetched when they are due (due-times.ts).
  * - A retry is added as soon as its key is known, because it holds up that key.
  *
+ * If the queue has tenants, open and due jobs first wait in their tenants' queues
+ * (tenant-queues.ts), and the class reads ahead to find all tenants.
+ *
  * Each way may have to wait for a read. Then `first` is undefined, and `onChange` is called later.
  *
  * Invariant: a job starts only after every open or due job with a lower offset has been added to
@@ -16,6 +19,7 @@
  * is given out, and each key keeps its order".
  */
 import { present } from "../../common/assert.js";
+import { nextTurn } from "../../common/callbacks.js";
 import type { Clock } from "../../common/clock.js";
 import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.js";
 import { SortedPairs } from "../../state-machine/queues/sorted-pairs.js";
@@ -23,7 +27,6 @@ import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { DueTimes } from "./due-times.js";
 import type { Block } from "./job-index.js";
 import { endOf } from "./job-index.js";
-import type { KeyId } from "./job-keys.js";
 import { keyIdOf, noKey } from "./job-keys.js";
 import { priorityRanks } from "./job-priorities.js";
 import type { Parking, ParkingParts } from "./parking.js";
@@ -32,6 +35,11 @@ import type { Gap, KeyedJob, ReadyJobsParts } from "./ready-jobs.js";
 import { ReadyJobs } from "./ready-jobs.js";
 import { ScanPosition } from "./scan-position.js";
 import type { TaskName, Tasks } from "./tasks.js";
+import type { TenantId } from "./tenant-ids.js";
+import { tenantOf } from "./tenant-ids.js";
+import type { TenantLoads } from "./tenant-loads.js";
+import type { TenantQueuesParts } from "./tenant-queues.js";
+import { TenantQueues } from "./tenant-queues.js";
 
 export interface PriorityClassParts extends ParkingParts, Pick<ReadyJobsParts, "room"> {
   readonly clock: Clock;
@@ -49,26 +57,44 @@ export interface PriorityClassParts extends ParkingParts, Pick<ReadyJobsParts, "
 const duePagesMax = 64;
 /** The search for a job takes `work` from the work budget for every `steps` steps. */
 const search = { work: 25, steps: 4000, firstSteps: 50 };
+/**
+ * How many offloaded jobs a class may read ahead: at first this share of `aheadMax`, and then a few
+ * more for each job that starts. Otherwise, each election would download the whole backlog.
+ */
+const coldAhead = { share: 1 / 100, perStart: 2 };
+
+type OwnTask = "open" | "gap" | "due" | "retries" | "turn" | "tenants" | "space";
+
+/** How a class starts. */
+export interface ClassOptions {
+  readonly level: number | undefined;
+  readonly freeFrom: number | undefined;
+  /** Only if the queue has tenants. */
+  readonly loads: TenantLoads | undefined;
+}
 
 export class PriorityClass {
   /** The priority rank; undefined if the queue has no priorities. */
   readonly level: number | undefined;
   readonly lines: ReadyJobs;
+  readonly tenants: TenantQueues | undefined;
   /** This class has no open job below this position. */
   readonly floor: ScanPosition;
-  /** All open jobs of this class below this position have been added to `lines`. */
+  /** All open jobs of this class below this position have been added to `lines` or `tenants`. */
   readonly next: ScanPosition;
-  /** True while this class has stopped reading new jobs, because the queue table is too large. */
-  isStalled = false;
   /** If `first` has found nothing: the lowest offset at which it may still find a job. */
   unknownFrom = 0;
   readonly #parts: PriorityClassParts;
   readonly #parking: Parking;
   readonly #dueTimes: DueTimes;
   readonly #tasks: Tasks;
-  readonly #names: Readonly<Record<"open" | "gap" | "due" | "retries" | "turn", TaskName>>;
+  readonly #names: Readonly<Record<OwnTask, TaskName>>;
+  readonly #separator: string | undefined;
+  /** See `coldAhead`. */
+  #coldJobsLeft: number;
   readonly #isOrdered: boolean;
   #isClosed = false;
+  #isReadStalled = false;
   /**
    * The log's end offset at the start of the term, or undefined once all leases are known. While
    * it's set, only jobs from this offset on can start, and only if they aren't ordered by key.
@@ -80,7 +106,7 @@ export class PriorityClass {
   readonly #unkeyed = new SortedPairs();
   #stepsLeft = search.firstSteps;
 
-  constructor(parts: PriorityClassParts, level: number | undefined, freeFrom: number | undefined) {
+  constructor(parts: PriorityClassParts, { level, freeFrom, loads }: ClassOptions) {
     const { queue, replica, room, isFree } = parts;
     const id = level ?? 0;
     const floor = level === undefined ? 0 : queue.levelFloors?.[priorityRanks.indexOf(level)];
@@ -97,7 +123,11 @@ export class PriorityClass {
       due: `due ${id}`,
       retries: `retries ${id}`,
       turn: `turn ${id}`,
+      tenants: `tenants ${id}`,
+      space: `space ${id}`,
     };
+    this.#separator = loads?.separator;
+    this.#coldJobsLeft = coldAhead.share * parts.limits.aheadMax;
     this.#freeFrom = freeFrom;
     this.#isOrdered = queue.settings.order === "key";
     this.lines = new ReadyJobs({
@@ -106,12 +136,31 @@ export class PriorityClass {
       isWaiting: (offset) => queue.jobs.isOpen(offset) || isWaiting(queue.jobs.parked(offset)),
       isEarly: (offset) => this.#dueTimes.isEarly(offset),
       isFree: (job) => isFree(job.offset) && this.#mayRun(job),
+      onReady: loads && ((job) => this.tenants?.offer(job)),
     });
+    this.tenants =
+      loads &&
+      new TenantQueues({
+        room,
+        loads,
+        lines: this.lines,
+        search: (gap) => this.#searchTenant(gap),
+        hasSpaceFor: (offset) => this.#hasSpaceFor(offset),
+        postpone: () => this.#tasks.start(this.#names.tenants, async () => nextTurn(parts.clock)),
+      });
   }
 
   close(): void {
     this.#isClosed = true;
     this.lines.clear();
+    this.tenants?.clear();
+  }
+
+  /** True while this class holds back new jobs, because the queue table is too large. */
+  get isStalled(): boolean {
+    return (
+      this.#isReadStalled || (this.tenants !== undefined && this.#tasks.has(this.#names.space))
+    );
   }
 
   /** True while it waits for a read, or for its next try. */
@@ -125,6 +174,7 @@ export class PriorityClass {
 
   /** Call this once every lease is known. */
   freeAll(): void {
+    if (this.#freeFrom === undefined) return;
     [this.#freeFrom, this.next.offset] = [undefined, this.floor.offset];
     this.lines.offerAll();
   }
@@ -138,17 +188,18 @@ export class PriorityClass {
    * Call this when the table has changed a job.
    *
    * @param job Undefined unless it's parked in this class.
-   * @param heldKey Its key, if a lease has it.
+   * @param held Its key and its tenant, if a lease has them.
    */
-  follow(offset: number, job: ParkedJob | undefined, heldKey?: KeyId): void {
+  follow(offset: number, job: ParkedJob | undefined, held?: KeyedJob): void {
     this.#dueTimes.follow(offset, job);
     if (job?.state !== "retry") {
       this.lines.removeRetry(offset);
       this.#unblockHash(offset);
       return;
     }
-    const key = job.hash === noKey ? noKey : (heldKey ?? this.lines.retries.get(offset));
-    if (key !== undefined) this.lines.addRetry({ offset, key });
+    const key = job.hash === noKey ? noKey : (held?.key ?? this.lines.retries.get(offset));
+    const tenant = key === noKey && this.tenants !== undefined ? noKey : held?.tenant;
+    if (key !== undefined) this.lines.addRetry({ offset, key, tenant });
     else if (this.#unkeyed.get(offset) === undefined) {
       this.#unkeyed.add(offset, job.hash);
       this.lines.holdHash(job.hash, 1);
@@ -191,19 +242,61 @@ export class PriorityClass {
     return this.#dueTimes.nextMs - nowMs;
   }
 
+  /** Call this when a tenant's load has changed. */
+  loadChanged(tenant: TenantId, hasStarted: boolean): void {
+    const coldJobsMax = coldAhead.share * this.#parts.limits.aheadMax;
+    if (hasStarted)
+      this.#coldJobsLeft = Math.min(this.#coldJobsLeft + coldAhead.perStart, coldJobsMax);
+    this.tenants?.loadChanged(tenant, hasStarted);
+  }
+
   /** The job to start next. If it has to be read first, starts that and returns undefined. */
   get first(): KeyedJob | undefined {
+    const { tenants } = this;
+    const { space, tenants: read } = this.#names;
+    if (tenants?.hasPostponed && !this.#tasks.has(space) && !this.#tasks.has(read))
+      tenants.resume();
+    return this.#search("first");
+  }
+
+  /** Reads on towards the end of the log, to find each tenant that has a waiting job. */
+  readAhead(): void {
+    if (this.tenants !== undefined && this.#mayReadAhead) this.#search("ahead");
+  }
+
+  get #mayReadAhead(): boolean {
+    const { room, reader, queue } = this.#parts;
+    if (room.tenants <= 0) return false;
+    if (this.#coldJobsLeft > 0) return true;
+    const from = Math.min(this.next.offset, this.#dueTimes.firstDuePage * pageJobs);
+    return !reader.isCold(queue.log, from);
+  }
+
+  /**
+   * True if the search must end without a job, because it has reached the bounds of reading ahead.
+   * It may pass them only if no known job will start by itself, so the queue never stalls.
+   */
+  #isAtBounds(goal: "first" | "ahead"): boolean {
+    if (this.tenants === undefined || this.#mayReadAhead) return false;
+    return goal === "ahead" || this.tenants.limitedCount > 0 || this.tenants.hasPostponed;
+  }
+
+  #search(goal: "first" | "ahead"): KeyedJob | undefined {
     const { replica, queue } = this.#parts;
     this.unknownFrom = 0;
     if (this.#dueTimes.isWaking || this.#tasks.has(this.#names.due)) return undefined;
     if (this.#unkeyed.lowest !== undefined)
       this.#tasks.start(this.#names.retries, async () => this.#readRetries());
     const { endOffset } = replica.logs.boundsOf(queue.log);
-    this.isStalled &&= this.#tasks.has(this.#names.open);
+    this.#isReadStalled &&= this.#tasks.has(this.#names.open);
     let hasWoken = false;
     while (this.#hasTime()) {
-      if (this.#fillGap()) continue;
-      const job = this.lines.first;
+      if (goal === "first" && (this.#fillGap() || this.tenants?.prepare() === true)) continue;
+      const job = goal === "first" ? (this.tenants ?? this.lines).first : undefined;
+      if (job === undefined && this.#isAtBounds(goal)) {
+        if (goal === "first") this.#searchedTo(Infinity);
+        return undefined;
+      }
       const due = this.#freeFrom === undefined ? this.#dueTimes.firstDuePage * pageJobs : Infinity;
       const next = this.next.skipClosed(this.#freeFrom);
       const ready = job?.offset ?? Infinity;
@@ -227,6 +320,7 @@ export class PriorityClass {
   }
 
   #searchedTo(offset: number): void {
+    if (this.tenants?.hasPostponed === true) return;
     if (this.#unkeyed.lowest === undefined && this.lines.gap === undefined)
       this.unknownFrom = offset;
   }
@@ -278,9 +372,9 @@ export class PriorityClass {
     }
     const block = index.at(queue.log, offset);
     const mustPark = this.#parking.mustPark(block?.timed?.get(offset));
-    this.isStalled =
+    this.#isReadStalled =
       !isNeeded && (this.#parking.isOverShare(offset) || (mustPark && this.#parking.room === 0));
-    if (this.isStalled) this.#tasks.pause(this.#names.open);
+    if (this.#isReadStalled) this.#tasks.pause(this.#names.open);
     else if (block === undefined)
       this.#tasks.start(this.#names.open, async () => index.load(queue.log, offset));
     else if (mustPark || this.#entersTimed(block, offset)) {
@@ -307,12 +401,60 @@ export class PriorityClass {
     const { from, keys, fewKeys, timed } = block;
     const key = present(keys[offset - from], "a job is in its block");
     const to = endOf(block);
+    if (this.tenants !== undefined) {
+      this.#addToTenants(block, { from: offset, to: timed === undefined ? to : offset + 1 });
+      return;
+    }
     if (timed === undefined && fewKeys && this.lines.passOver(fewKeys, { from: offset, to })) {
       this.next.offset = to;
       return;
     }
     this.next.offset = offset + 1;
     if (this.#mayRun({ offset, key })) this.lines.add(offset, key);
+  }
+
+  #addToTenants(block: Block, { from, to }: Pick<Gap, "from" | "to">): void {
+    const { queue, reader } = this.#parts;
+    const tenants = this.#tenantsIn(block);
+    for (let offset = from; offset < to; offset += 1) {
+      if (!this.next.fits(block, offset) || !queue.jobs.isOpen(offset)) continue;
+      const nth = offset - block.from;
+      this.tenants?.add(offset, block.keys[nth] ?? noKey, tenants[nth] ?? noKey, false);
+    }
+    this.next.offset = to;
+    this.#stepsLeft -= (to - from) / 2;
+    if (reader.isCold(queue.log, from)) this.#coldJobsLeft -= to - from;
+  }
+
+  #tenantsIn({ tenants }: Block): readonly TenantId[] {
+    return present(tenants?.get(this.#separator ?? ""), "a block has the tenants of each queue");
+  }
+
+  /** Searches one block of a tenant's gap. */
+  #searchTenant(gap: Gap): ReturnType<TenantQueuesParts["search"]> {
+    const { replica, index, queue } = this.#parts;
+    const { startOffset } = replica.logs.boundsOf(queue.log);
+    const { from } = gap;
+    if (from < startOffset) return { jobs: [], to: startOffset };
+    const block = index.at(queue.log, from);
+    if (block === undefined) {
+      this.#tasks.start(this.#names.tenants, async () => index.load(queue.log, from));
+      return undefined;
+    }
+    this.#stepsLeft -= 2;
+    const offsets = this.#jobsIn(block, gap, this.#tenantsIn(block));
+    const jobs = offsets.map((offset) => ({
+      offset,
+      key: block.keys[offset - block.from] ?? noKey,
+    }));
+    return { jobs, to: endOf(block) };
+  }
+
+  /** Jobs that were read ahead must respect the table's limits too, as `#readOpen` does. */
+  #hasSpaceFor(offset: number): boolean {
+    if (!this.#parking.isOverShare(offset)) return true;
+    if (!this.#tasks.has(this.#names.space)) this.#tasks.pause(this.#names.space);
+    return false;
   }
 
   /**
@@ -337,13 +479,15 @@ export class PriorityClass {
   }
 
   /**
-   * The jobs of a gap within one block that were added to their key queue before, and still wait.
+   * The jobs of a gap within one block that were added to their queue before, and still wait.
+   *
+   * @param ids The block's keys, or its tenants for a tenant's gap.
    */
-  #jobsIn(block: Block, { key, from, to }: Gap): number[] {
+  #jobsIn(block: Block, { key, from, to }: Gap, ids = block.keys): number[] {
     const { jobs } = this.#parts.queue;
     const offsets: number[] = [];
-    let at = block.keys.indexOf(key, from - block.from);
-    for (; at >= 0 && block.from + at < to; at = block.keys.indexOf(key, at + 1)) {
+    let at = ids.indexOf(key, from - block.from);
+    for (; at >= 0 && block.from + at < to; at = ids.indexOf(key, at + 1)) {
       const offset = block.from + at;
       const job = jobs.parked(offset);
       if (!(job === undefined ? this.next.fits(block, offset) : this.has(job))) continue;
@@ -369,13 +513,20 @@ export class PriorityClass {
     if (offsets.length === 0) return false;
     this.#tasks.start(this.#names.due, async () => {
       try {
-        await this.#readKeys(offsets, ({ offset, key }) => this.lines.add(offset, key));
+        await this.#readKeys(offsets, (job) => this.#addDue(job));
       } catch (error) {
         for (const offset of offsets) dueTimes.recheck(pageOf(offset));
         throw error;
       }
     });
     return true;
+  }
+
+  #addDue({ offset, key, tenant }: KeyedJob): void {
+    const { reader, queue } = this.#parts;
+    if (tenant === undefined) return this.lines.add(offset, key);
+    this.tenants?.add(offset, key, tenant, true);
+    if (reader.isCold(queue.log, offset)) this.#coldJobsLeft -= 1;
   }
 
   async #readRetries(): Promise<void> {
@@ -390,7 +541,11 @@ export class PriorityClass {
     const { reader, queue } = this.#parts;
     for await (const records of reader.records(queue.log, offsets)) {
       if (this.#isClosed) return;
-      for (const record of records) use({ offset: record.offset, key: keyIdOf(record) });
+      for (const record of records) {
+        const tenant =
+          this.#separator === undefined ? undefined : tenantOf(record, this.#separator);
+        use({ offset: record.offset, key: keyIdOf(record), tenant });
+      }
     }
   }
 }

@@ -34,7 +34,14 @@ import { pageAfter } from "../paging.js";
 import { requireKeys } from "../records/key-guard.js";
 import type { JobIds } from "../records/key-guard.js";
 import { waitFor, waitForCall } from "../waiting.js";
-import { checkChange, checkPut, checkSelection, checkSettle, checkTake } from "./checks.js";
+import {
+  checkChange,
+  checkPut,
+  checkSelection,
+  checkSettle,
+  checkTake,
+  checkTenantLimits,
+} from "./checks.js";
 import type { DispatcherParts } from "./dispatcher.js";
 import { Dispatcher } from "./dispatcher.js";
 import { countJobs } from "./counts.js";
@@ -103,9 +110,15 @@ export class Queues {
     this.#unsubscribe = replica.whileLeading((term, signal) => {
       assert(this.#dispatchers.size === 0, "no dispatcher outlasts its term");
       const reader = new JobReader(parts);
-      const [index, room] = [new JobIndex(replica, reader), { jobs: limits.aheadMax }];
+      const index = new JobIndex(replica, reader);
+      const room = { jobs: limits.aheadMax, tenants: Math.ceil(limits.aheadMax / 4) };
+      const inherited = {
+        queues: new Set(replica.state.queues.all().map(({ queue }) => queue)),
+        atMs: parts.clock.now(),
+      };
       const [processes, progress] = [new Processes(parts.clock), new Progress()];
-      this.#shared = { ...parts, limits, confirmLead, reader, index, room, processes, progress };
+      const own = { reader, index, room, inherited, processes, progress };
+      this.#shared = { ...parts, limits, confirmLead, ...own };
       this.#term = term;
       signal.addEventListener("abort", () => this.#end());
       this.#start(replica.state.queues.all(), term);
@@ -200,6 +213,7 @@ export class Queues {
     if (request.id === undefined && replica.state.queues.find(log, name) === undefined) {
       const first = from === "latest" ? endOffset : offsetOf(from, endOffset);
       this.#refuseCompacted(log);
+      checkTenantLimits(given);
       await replica.formats.raise();
       const settings = { ...queueDefaults, ...(await this.#storable(log, given)) };
       const change = { type: "create", log, name, settings, from: first } as const;
@@ -220,6 +234,7 @@ export class Queues {
     const { queue, provisionalEnd } = dispatcher.queue;
     const mayAdopt = hasOptions && provisionalEnd !== undefined;
     if (isChange || mayAdopt) {
+      checkTenantLimits({ ...dispatcher.queue.settings, ...given });
       const settings = await this.#storable(log, given);
       const adopt = async (): Promise<boolean> => {
         const first = from === "latest" ? from : offsetOf(from, endOffset);
@@ -379,6 +394,7 @@ export class Queues {
       ...counts,
       ...(queue.erased !== undefined && { erased: queue.erased }),
       ...(queue.provisionalEnd !== undefined && { provisional: true }),
+      ...(dispatcher.backlog.waitsForTenantLimits && { tenantLimited: true }),
       ...(isCounting && { counting: true }),
       workers,
     };

@@ -17,6 +17,7 @@ import { Heap } from "../heap.js";
 import type { KeyId } from "./job-keys.js";
 import { hashOf, noKey } from "./job-keys.js";
 import { JobValues } from "./job-values.js";
+import type { TenantId } from "./tenant-ids.js";
 
 /** A job, as far as its order matters. */
 export interface KeyedJob {
@@ -24,6 +25,8 @@ export interface KeyedJob {
   readonly key: KeyId;
   /** The priority rank. Only `Backlog` sets it, and only if the queue has priorities. */
   readonly level?: number | undefined;
+  /** Only if the queue has tenants. */
+  readonly tenant?: TenantId | undefined;
 }
 
 /** The range of offsets in which a key has jobs that aren't buffered. */
@@ -39,6 +42,7 @@ interface KeyQueue extends Gap {
   /** The buffered jobs, ascending, and all below `from`. */
   offsets: number[];
   heldCount: number;
+  tenant: TenantId | undefined;
   from: number;
   to: number;
 }
@@ -46,8 +50,13 @@ interface KeyQueue extends Gap {
 export interface ReadyJobsParts {
   /** False if the jobs of a key may run at the same time. */
   readonly isOrdered: boolean;
-  /** How many more jobs all queues together may buffer. Each key may always buffer one. */
-  readonly room: { jobs: number };
+  /**
+   * How many more jobs all queues together may buffer, and how many more tenants they may look for.
+   * Each key and each tenant may always buffer one job.
+   */
+  readonly room: { jobs: number; tenants: number };
+  /** If given, it keeps the ready jobs instead of this class, and checks them with `firstIn`. */
+  readonly onReady?: ((job: KeyedJob) => void) | undefined;
   /** True for a job that is open, or is parked but neither a retry nor dead. */
   readonly isWaiting: (offset: number) => boolean;
   /** True for a retry that isn't due. Call `offer` when that ends. */
@@ -56,7 +65,7 @@ export interface ReadyJobsParts {
   readonly isFree: (job: KeyedJob) => boolean;
 }
 
-const bufferedJobsMax = 1000;
+export const bufferedJobsMax = 1000;
 /** Shorter arrays are copied to add a job, because growing an array reserves 16 more slots. */
 const shortQueueJobs = 4;
 
@@ -65,8 +74,10 @@ export class ReadyJobs {
   readonly #lines = new Map<KeyId, KeyQueue>();
   /** The key of each retry. A key has several only if they failed while the queue had no order. */
   readonly #retries = new JobValues();
+  /** The tenant of each retry, by its offset, if the queue has tenants. */
+  readonly #retryTenants = new SortedPairs();
   /** Jobs that could start when they were added. */
-  #ready = newReady();
+  #ready = newReadyHeap();
   /** By offset: jobs that would be ready if they were free. */
   readonly #unfree = new Map<number, KeyedJob>();
   /** The gaps of empty key queues, lowest first, so that neighbours share their reads. */
@@ -90,13 +101,14 @@ export class ReadyJobs {
     this.#blocked = new SortedPairs();
     this.#lines.clear();
     this.#unfree.clear();
-    this.#ready = newReady();
+    this.#ready = newReadyHeap();
   }
 
   /** Adds a waiting job. Adding it again does no harm. */
-  add(offset: number, key: KeyId): void {
+  add(offset: number, key: KeyId, tenant?: TenantId): void {
     const keyQueue = this.#keyQueueOf(key);
-    if (keyQueue === undefined) this.#ready.push({ offset, key });
+    if (keyQueue !== undefined) keyQueue.tenant = tenant;
+    if (keyQueue === undefined) this.#makeReady(offset, key, tenant);
     else if (this.#buffer(keyQueue, offset) && keyQueue.offsets[0] === offset) this.#advance(key);
   }
 
@@ -154,7 +166,9 @@ export class ReadyJobs {
   }
 
   /** Puts a job that has failed at the front of its key queue. */
-  addRetry({ offset, key }: KeyedJob): void {
+  addRetry({ offset, key, tenant }: KeyedJob): void {
+    if (tenant !== undefined && this.#retryTenants.get(offset) === undefined)
+      this.#retryTenants.add(offset, tenant);
     this.#retries.set(offset, key);
     this.offer(offset);
   }
@@ -162,6 +176,7 @@ export class ReadyJobs {
   /** Call this when a job isn't a retry any more. */
   removeRetry(offset: number): void {
     const key = this.#retries.take(offset);
+    if (key !== undefined) this.#retryTenants.take(offset);
     if (key !== undefined && this.#needsKeyQueue(key)) this.#advance(key);
   }
 
@@ -198,11 +213,12 @@ export class ReadyJobs {
 
   /** Notes that a job may be free or due now. */
   offer(offset: number): void {
-    const key = this.#unfree.get(offset)?.key ?? this.#retries.get(offset);
+    const job = this.#unfree.get(offset);
+    const key = job?.key ?? this.#retries.get(offset);
     if (key === undefined) return;
     this.#unfree.delete(offset);
     if (this.#needsKeyQueue(key)) this.#advance(key);
-    else if (this.#isDue(offset)) this.#ready.push({ offset, key });
+    else if (this.#isDue(offset)) this.#makeReady(offset, key, job?.tenant);
   }
 
   /** Notes that all jobs may be free now. */
@@ -212,13 +228,24 @@ export class ReadyJobs {
 
   /** The job with the lowest offset that may start. */
   get first(): KeyedJob | undefined {
-    for (let job = this.#ready.peek(); job !== undefined; job = this.#ready.peek()) {
+    return this.firstIn(this.#ready);
+  }
+
+  #makeReady(offset: number, key: KeyId, tenant: TenantId | undefined): void {
+    const { onReady } = this.#parts;
+    if (onReady === undefined) this.#ready.push({ offset, key });
+    else onReady({ offset, key, tenant: tenant ?? this.#retryTenants.get(offset) });
+  }
+
+  /** Like `first`, for any heap of ready jobs. It drops those at the top that can't start. */
+  firstIn(ready: Heap<KeyedJob>): KeyedJob | undefined {
+    for (let job = ready.peek(); job !== undefined; job = ready.peek()) {
       const hasKeyQueue = this.#needsKeyQueue(job.key);
       const isNext = hasKeyQueue
         ? this.#nextOf(job.key, this.#lines.get(job.key)) === job.offset
         : this.#isDue(job.offset);
       if (isNext && this.#parts.isFree(job)) return job;
-      this.#ready.pop();
+      ready.pop();
       if (isNext) this.#unfree.set(job.offset, job);
       else if (hasKeyQueue) this.#advance(job.key);
     }
@@ -252,7 +279,7 @@ export class ReadyJobs {
   #advance(key: KeyId): void {
     const keyQueue = this.#lines.get(key);
     const offset = this.#nextOf(key, keyQueue);
-    if (offset !== undefined) this.#ready.push({ offset, key });
+    if (offset !== undefined) this.#makeReady(offset, key, keyQueue?.tenant);
     if (keyQueue === undefined || keyQueue.heldCount + keyQueue.offsets.length > 0) return;
     const { from, to } = keyQueue;
     if (from === Infinity) this.#lines.delete(key);
@@ -267,13 +294,13 @@ export class ReadyJobs {
     if (!this.#needsKeyQueue(key)) return undefined;
     const known = this.#lines.get(key);
     if (known !== undefined) return known;
-    const keyQueue = { key, offsets: [], heldCount: 0, from: Infinity, to: 0 };
+    const keyQueue = { key, offsets: [], heldCount: 0, tenant: undefined, from: Infinity, to: 0 };
     this.#lines.set(key, keyQueue);
     return keyQueue;
   }
 }
 
-function newReady(): Heap<KeyedJob> {
+export function newReadyHeap(): Heap<KeyedJob> {
   return new Heap(
     ({ offset }) => offset,
     () => true,

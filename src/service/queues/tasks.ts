@@ -16,7 +16,8 @@ export type TaskName =
   | "newest"
   | "starts"
   | "notes"
-  | `${"open" | "gap" | "due" | "retries" | "turn"} ${number}`;
+  | "leased"
+  | `${"open" | "gap" | "due" | "retries" | "turn" | "tenants" | "space"} ${number}`;
 
 export class Tasks {
   isClosed = false;

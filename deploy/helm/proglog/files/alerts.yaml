@@ -231,7 +231,9 @@ groups:
           description: Move the cursor to the start of the log, or delete it.
           runbook_url: docs/troubleshooting.md#a-reader-falls-behind
       - alert: ProglogJobsWait
-        expr: max by (namespace, job, log, queue) (max_over_time(proglog_queue_oldest_seconds[2m])) > 900
+        expr: >-
+          max by (namespace, job, log, queue) (max_over_time(proglog_queue_oldest_seconds[2m])) > 900
+          unless on (namespace, job, log, queue) max_over_time(proglog_queue_tenant_limited[2m])
         for: 5m
         labels:
           severity: warning

@@ -34,6 +34,7 @@ const effects = {
   keys: { keyPrefix: allKeys },
   jobs: {
     key: "the jobs of all keys are listed",
+    keyPrefix: "the jobs of all keys are listed",
     offsets: "the jobs at all offsets are listed",
     error: "the jobs with any error are listed",
   },

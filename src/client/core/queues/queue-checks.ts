@@ -37,11 +37,15 @@ export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
 }
 
 /**
- * Selects the jobs with these offsets and this key. By default, all jobs are selected. A call that
+ * Selects the jobs with these offsets, this key and this start of a key. By default, all jobs are selected. A call that
  * changes jobs throws if you pass `undefined` as the filter or as one of its fields. Otherwise, a
  * missing `user.id` in `cancel({ key: user.id })` would cancel every job.
  */
-export interface JobFilter extends CallOptions, Pick<JobSelection, "offsets" | "key"> {}
+export interface JobFilter
+  extends CallOptions, Pick<JobSelection, "offsets" | "key" | "keyPrefix"> {}
+
+/** The fields of every filter. */
+export const filterNames = ["offsets", "key", "keyPrefix"] as const;
 
 /**
  * Selects dead jobs. A call that changes jobs throws if `error` is `undefined`, which would select
@@ -60,7 +64,7 @@ export function filterOf(filter: DeadFilter | undefined, argumentCount: number):
   if (filter === undefined || Object.prototype.toString.call(filter) !== "[object Object]") {
     throw invalid("Select jobs with an object such as { key }. For all jobs, pass no argument.");
   }
-  for (const name of ["key", "offsets", "error"] as const) {
+  for (const name of [...filterNames, "error"] as const) {
     if (!(name in filter) || filter[name] !== undefined) continue;
     throw invalid(`Option ${name} is undefined. Omit it if you don't want to filter jobs by it.`);
   }
@@ -70,16 +74,20 @@ export function filterOf(filter: DeadFilter | undefined, argumentCount: number):
 export function selectionOf(
   filter: DeadFilter,
   more: readonly string[] = [],
-): Pick<JobSelection, "offsets" | "key" | "error"> {
-  refuseUnknownOptions(filter, ["offsets", "key", ...more, "signal", "timeoutMs"]);
-  const { offsets, key, error } = filter;
+): Pick<JobSelection, "offsets" | "key" | "keyPrefix" | "error"> {
+  refuseUnknownOptions(filter, [...filterNames, ...more, "signal", "timeoutMs"]);
+  const { offsets, key, keyPrefix, error } = filter;
+  if (keyPrefix === "")
+    throw invalid("Option keyPrefix can't be empty, because that would select all jobs.");
   checkErrorText(error, "Option error");
   const list: unknown = offsets === undefined ? [] : offsets;
   // Over HTTP, they must fit into a URL.
   if (!Array.isArray(list) || list.length > 1000)
     throw invalid("Option offsets must be a list of at most 1000 offsets.");
   for (const offset of list) checkInteger("offsets", (offset ?? -1) as number);
-  return { offsets, key: key === undefined ? undefined : checkKey(key), error };
+  const checked = (text: string | undefined): string | undefined =>
+    text === undefined ? undefined : checkKey(text);
+  return { offsets, key: checked(key), keyPrefix: checked(keyPrefix), error };
 }
 
 /** The options of `queue()` reach no node if the queue exists, so the client checks them. */

@@ -37,7 +37,7 @@ import type { Job, RunningJob } from "./job.js";
 import { waitForJob } from "./job-wait.js";
 import { checkJob, checkJobs, inJob } from "./new-jobs.js";
 import type { AddOptions, CheckedJob, NewJob } from "./new-jobs.js";
-import { checkSettings, filterOf, selectionOf } from "./queue-checks.js";
+import { checkSettings, filterNames, filterOf, selectionOf } from "./queue-checks.js";
 import type { DeadFilter, JobFilter, QueueOptions, Settings } from "./queue-checks.js";
 import { checkSameJob, Results } from "./results.js";
 import { processOf, report, Worker } from "./worker.js";
@@ -293,7 +293,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       return this.#results?.store(...result);
     };
     const mayFreeUrgent = ({ key }: PlainRecord, isRetried = false): boolean =>
-      this.#stored?.priorities === true &&
+      (this.#stored?.priorities === true || typeof this.#stored?.tenantSeparator === "string") &&
       (isRetried || (key !== undefined && this.#stored.order === "key"));
     const { attendHandler } = this.#log.calls.parts;
     const run = (job: RunningJob<Item>): unknown => {
@@ -668,7 +668,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
           { ...(await this.#findOrCreate(limits)), ...selection, from },
           limits,
         );
-      const page = await this.#log.run(filter, ["offsets", "key", ...more], ask, this.#context);
+      const page = await this.#log.run(filter, [...filterNames, ...more], ask, this.#context);
       for (const { record, attempt, atMs, error, worker, priority, progress } of page.jobs) {
         yield this.#listed(record, {
           attempt,
@@ -701,7 +701,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     more: readonly string[] = [],
   ): Promise<number> {
     const selection = { state, action, ...selectionOf(filter, more) };
-    return this.#change(filter, ["offsets", "key", ...more], async (place, limits) => {
+    return this.#change(filter, [...filterNames, ...more], async (place, limits) => {
       if (selection.offsets?.length === 0) return 0;
       return (await this.#log.calls.ask("changeJobs", { ...place, ...selection }, limits)).count;
     });

@@ -117,7 +117,7 @@ export interface WorkerParts {
     value: unknown,
     handlers: StoreErrorHandlers,
   ) => Promise<void> | undefined;
-  /** True if the job holds up its key or is retried, in a queue with priorities. */
+  /** True if the job holds up its key or is retried, in a queue with priorities or tenants. */
   readonly mayFreeUrgent: (job: AnyJob, isRetried?: boolean) => boolean;
   /** Called before `onError` with a queue error that ends the worker. */
   readonly onFailure: (error: unknown) => void;

@@ -1109,7 +1109,13 @@ export interface QueueSettings {
     | boolean
     | undefined;
   /** The name of a log, or "" for none. Releases before 0.7.0 ignore this; see CheckJobOptions. */
-  events?: string | undefined;
+  events?:
+    | string
+    | undefined;
+  /** Releases before 0.11.0 ignore the following settings. "" is no separator. */
+  tenantSeparator?: string | undefined;
+  tenantActiveMax?: number | undefined;
+  tenantIntervalMs?: number | undefined;
 }
 
 export interface Queue {
@@ -1138,7 +1144,11 @@ export interface Queue {
    * True while it has had no options and no worker. It takes the first options that it gets, even
    * with if_new. The edge "earliest" doesn't count as an option, but the offset 0 does.
    */
-  provisional?: boolean | undefined;
+  provisional?:
+    | boolean
+    | undefined;
+  /** True while jobs wait only for the limits of their tenants. */
+  tenantLimited?: boolean | undefined;
 }
 
 export interface QueueWorker {
@@ -1334,7 +1344,14 @@ export interface JobSelection {
    * From release 0.7.0 on: only dead jobs whose error contains this text. The state must
    * then be "dead-with-error". An older server refuses that, and would otherwise select all jobs.
    */
-  error?: string | undefined;
+  error?:
+    | string
+    | undefined;
+  /**
+   * From release 0.11.0 on: only jobs whose key starts with this text. For the same reason, the
+   * state must then end with "-with-prefix", as in "any-with-prefix" or "dead-with-error-with-prefix".
+   */
+  keyPrefix?: string | undefined;
 }
 
 export interface ListJobsRequest {
@@ -8168,6 +8185,9 @@ function createBaseQueueSettings(): QueueSettings {
     only: undefined,
     priorities: undefined,
     events: undefined,
+    tenantSeparator: undefined,
+    tenantActiveMax: undefined,
+    tenantIntervalMs: undefined,
   };
 }
 
@@ -8214,6 +8234,15 @@ export const QueueSettings: MessageFns<QueueSettings> = {
     }
     if (message.events !== undefined) {
       writer.uint32(106).string(message.events);
+    }
+    if (message.tenantSeparator !== undefined) {
+      writer.uint32(114).string(message.tenantSeparator);
+    }
+    if (message.tenantActiveMax !== undefined) {
+      writer.uint32(120).uint32(message.tenantActiveMax);
+    }
+    if (message.tenantIntervalMs !== undefined) {
+      writer.uint32(128).uint32(message.tenantIntervalMs);
     }
     return writer;
   },
@@ -8335,6 +8364,30 @@ export const QueueSettings: MessageFns<QueueSettings> = {
             message.events = reader.string();
             continue;
           }
+          case 14: {
+            if (tag !== 114) {
+              break;
+            }
+
+            message.tenantSeparator = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 120) {
+              break;
+            }
+
+            message.tenantActiveMax = reader.uint32();
+            continue;
+          }
+          case 16: {
+            if (tag !== 128) {
+              break;
+            }
+
+            message.tenantIntervalMs = reader.uint32();
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -8365,6 +8418,7 @@ function createBaseQueue(): Queue {
     counting: false,
     erased: 0,
     provisional: undefined,
+    tenantLimited: undefined,
   };
 }
 
@@ -8438,6 +8492,9 @@ export const Queue: MessageFns<Queue> = {
     }
     if (message.provisional !== undefined) {
       writer.uint32(120).bool(message.provisional);
+    }
+    if (message.tenantLimited !== undefined) {
+      writer.uint32(128).bool(message.tenantLimited);
     }
     return writer;
   },
@@ -8573,6 +8630,14 @@ export const Queue: MessageFns<Queue> = {
             }
 
             message.provisional = reader.bool();
+            continue;
+          }
+          case 16: {
+            if (tag !== 128) {
+              break;
+            }
+
+            message.tenantLimited = reader.bool();
             continue;
           }
         }
@@ -9796,7 +9861,14 @@ export const SettleJobsResponse: MessageFns<SettleJobsResponse> = {
 };
 
 function createBaseJobSelection(): JobSelection {
-  return { state: "", offsets: undefined, key: undefined, hasFailed: undefined, error: undefined };
+  return {
+    state: "",
+    offsets: undefined,
+    key: undefined,
+    hasFailed: undefined,
+    error: undefined,
+    keyPrefix: undefined,
+  };
 }
 
 export const JobSelection: MessageFns<JobSelection> = {
@@ -9815,6 +9887,9 @@ export const JobSelection: MessageFns<JobSelection> = {
     }
     if (message.error !== undefined) {
       writer.uint32(42).string(message.error);
+    }
+    if (message.keyPrefix !== undefined) {
+      writer.uint32(50).string(message.keyPrefix);
     }
     return writer;
   },
@@ -9870,6 +9945,14 @@ export const JobSelection: MessageFns<JobSelection> = {
             }
 
             message.error = reader.string();
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.keyPrefix = reader.string();
             continue;
           }
         }

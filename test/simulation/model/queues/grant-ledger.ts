@@ -29,8 +29,10 @@ export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
   readonly mustBeAlone: boolean;
   /** True if its process has several of the queue's leases, and one of them must be alone. */
   readonly isCrowded: boolean;
-  /** The hashes of the keys that leases held. Undefined unless priorities had to decide. */
+  /** The hashes of the keys that leases held. Undefined unless priorities or tenants decided. */
   readonly heldHashes: readonly number[] | undefined;
+  /** The offsets of the other jobs that were running. Undefined if any is from an earlier term. */
+  readonly running: readonly number[] | undefined;
   /** The step at which the leader answered with it; Infinity if it never did. */
   answeredAt: number;
 }
@@ -110,7 +112,9 @@ export class GrantLedger {
       (one) => one !== lease && one.worker.process === worker.process,
     );
     const isExcused = backlog.isCrowded || backlog.isStalled || backlog.isSearching;
-    const isRanked = queue.settings.priorities === true && holders.areKnown && !isExcused;
+    const { priorities, tenantSeparator } = queue.settings;
+    const hasRanks = priorities === true || typeof tenantSeparator === "string";
+    const isRanked = hasRanks && holders.areKnown && !isExcused;
     const others = isRanked
       ? [...holders.leases.values()].filter((one) => one !== lease)
       : undefined;
@@ -133,6 +137,9 @@ export class GrantLedger {
             mustBeAlone || (one.term === term && this.all.get(one.text)?.mustBeAlone === true),
         ),
       heldHashes: others?.map(({ hash }) => hash),
+      running: others?.every((one) => one.term === term)
+        ? others.filter(({ settling }) => !settling).map((one) => one.offset)
+        : undefined,
       answeredAt: Infinity,
     });
   }

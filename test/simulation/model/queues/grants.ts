@@ -5,6 +5,7 @@
 import type { Scene } from "../feature.js";
 import type { Grant } from "./grant-ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
+import { tenantIn } from "./tenants.js";
 
 export function judgeGrants(scene: Scene, queue: TrueQueue): void {
   const grants = scene.ledger.grants.answered(queue.id);
@@ -21,6 +22,10 @@ export function judgeGrants(scene: Scene, queue: TrueQueue): void {
     const first = startsMax > 0 ? grants[nth - startsMax] : undefined;
     if (first !== undefined && isInPeriod(scene, queue, first, grant))
       violate("starts-max", `after ${startsMax} others in ${startsPerMs} ms, from ${first.at} on`);
+    const tenantOf = (one: Grant) => tenantIn(grant, queue.log.records[one.offset]);
+    const before = grants.slice(0, nth).findLast((one) => tenantOf(one) === tenantOf(grant));
+    if (before !== undefined && isInInterval(scene, queue, before, grant))
+      violate("tenant-interval", `too soon after its tenant's start at step ${before.at}`);
     const end = queue.eventsOf(offset).find(({ cause }) => cause === "cancel" || cause === "drop");
     if (end !== undefined && end.at < at)
       violate("job-cancelled", `although it was cancelled at step ${end.at}`);
@@ -39,6 +44,19 @@ function isInPeriod({ world }: Scene, queue: TrueQueue, first: Grant, last: Gran
   const isOneLeader = first.clusterId === last.clusterId && first.term === last.term;
   if (isOneLeader) return last.leaderMs - first.leaderMs < startsPerMs;
   return world.wallClocks.haveRightSpeed && last.trueMs - first.trueMs < startsPerMs;
+}
+
+/** True if less than `tenantIntervalMs` lies between two grants, and it applied all the time. */
+function isInInterval({ world }: Scene, queue: TrueQueue, first: Grant, last: Grant): boolean {
+  const { tenantSeparator, tenantIntervalMs } = last.limits;
+  const meanwhile = queue.settings.filter(({ at }) => first.at <= at && at <= last.at);
+  const hasApplied = [first.limits, ...meanwhile].every(
+    (one) =>
+      one.tenantSeparator === tenantSeparator && (one.tenantIntervalMs ?? 0) >= tenantIntervalMs,
+  );
+  if (!hasApplied || first.clusterId !== last.clusterId) return false;
+  if (first.term === last.term) return last.leaderMs - first.leaderMs < tenantIntervalMs - 0.001;
+  return world.wallClocks.haveRightSpeed && last.trueMs - first.trueMs < tenantIntervalMs - 0.001;
 }
 
 /**

@@ -1,6 +1,7 @@
 /**
  * Adds jobs with options of their own. It checks that an id has one job at a time and is then free
- * again, and that no job starts before a more urgent one that was ready.
+ * again, and that no job starts before a more urgent one that was ready, nor before one
+ * of a tenant with fewer running jobs.
  */
 import type { AddedJob } from "../../../../src/client/core/queues/job-producer.js";
 import { priorities } from "../../../../src/common/api/queues.js";
@@ -15,6 +16,7 @@ import type { QueuePlan } from "./plan.js";
 import { isEnd } from "./queue-ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
 import type { Runs } from "./runs.js";
+import { tenantIn } from "./tenants.js";
 import type { WorkerParts } from "./workers.js";
 
 type QueueRef = Pick<WorkerParts, "handle" | "queue">;
@@ -102,7 +104,8 @@ export class JobOptions {
       violate("job-id", `was added beside job ${before.offset}`);
   }
 
-  #judgeGrant(queue: TrueQueue, { offset, at, nth, heldHashes }: Grant): void {
+  #judgeGrant(queue: TrueQueue, grant: Grant): void {
+    const { offset, at, nth, heldHashes, running, limits } = grant;
     const { ledger, world } = this.#scene;
     const job = queue.log.records[offset];
     if (job === undefined || heldHashes === undefined) return;
@@ -117,20 +120,39 @@ export class JobOptions {
     const hasFreeKey = (one: TrueRecord): boolean =>
       !heldHashes.includes(hashOfJob(one)) &&
       open.every((other) => other === one || other.at > at || hashOfJob(other) !== hashOfJob(one));
+    const tenantOf = (one: TrueRecord | undefined) => tenantIn(grant, one);
+    const runningCount = (one: TrueRecord): number =>
+      running?.filter((other) => tenantOf(queue.log.records[other]) === tenantOf(one)).length ?? 0;
+    const mayBeLimited = (one: TrueRecord): boolean =>
+      (limits.tenantActiveMax > 0 &&
+        (running === undefined || runningCount(one) >= limits.tenantActiveMax)) ||
+      (limits.tenantIntervalMs > 0 &&
+        earlier.some((other) => tenantOf(queue.log.records[other.offset]) === tenantOf(one)));
+    // Beyond its bounds, a leader doesn't look for further tenants.
+    const isBounded = (world.plan.limits.queues?.aheadMax ?? Infinity) < 1000;
+    const hasTenants = limits.tenantSeparator !== null;
     // The leader has certainly seen the records up to the job's own entry.
-    const urgent = open
-      .filter((one) => one.index <= job.index && this.#runs.rankOf(one) < this.#runs.rankOf(job))
-      .filter(
-        (one) => !this.#runs.delays.has(one.value) && (one.key === undefined || hasFreeKey(one)),
-      )
+    const ready = open
+      .filter((one) => one.index <= job.index && !this.#runs.delays.has(one.value))
+      .filter((one) => (one.key === undefined || hasFreeKey(one)) && !mayBeLimited(one))
       .filter((one) => queue.eventsOf(one.offset).every((event) => event.at > at))
-      .find((one) => earlier.every((grant) => grant.offset !== one.offset));
-    world.count("grants-by-priority");
-    if (urgent === undefined) return;
-    world.violate(
-      "job-priority",
-      `job ${offset} of ${String(queue)} passes job ${urgent.offset} at step ${at}`,
-    );
+      .filter((one) => one !== job && earlier.every((other) => other.offset !== one.offset));
+    const rankOf = (one: TrueRecord): number => (limits.priorities ? this.#runs.rankOf(one) : 0);
+    const violate = (promise: string, other: TrueRecord | undefined): void => {
+      if (other === undefined) return;
+      const what = `job ${offset} of ${String(queue)} passes job ${other.offset} at step ${at}`;
+      world.violate(promise, what);
+    };
+    world.count(hasTenants ? "grants-by-tenant" : "grants-by-priority");
+    if (!hasTenants || !isBounded)
+      violate(
+        "job-priority",
+        ready.find((one) => rankOf(one) < rankOf(job)),
+      );
+    const older = ready.filter((one) => one.offset < offset && rankOf(one) === rankOf(job));
+    const isFairer = (one: TrueRecord): boolean =>
+      tenantOf(one) === tenantOf(job) || runningCount(one) < runningCount(job);
+    if (hasTenants) violate("tenant-fairness", older.find(isFairer));
   }
 }
 

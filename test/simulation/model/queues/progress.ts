@@ -71,10 +71,18 @@ export class Progress {
 
   /** True if another job has started since the last look, and a limit may make the rest wait. */
   #hasUsedLimit(): boolean {
-    const { activeMax = 0, startsMax = 0 } = this.#queue.settings.at(-1) ?? {};
+    const settings = this.#queue.settings.at(-1);
+    const {
+      activeMax = 0,
+      startsMax = 0,
+      tenantActiveMax = 0,
+      tenantIntervalMs = 0,
+    } = settings ?? {};
     const before = this.#lastRun;
     this.#lastRun = this.#runs.all.findLast(({ queue }) => queue === this.#queue);
-    return activeMax + startsMax > 0 && this.#lastRun !== before;
+    return (
+      activeMax + startsMax + tenantActiveMax + tenantIntervalMs > 0 && this.#lastRun !== before
+    );
   }
 
   /** The unfinished jobs that wait for no other job of their key. */

@@ -415,7 +415,8 @@ class Office {
     // A worker ends at once if its program only knew an earlier log of this name.
     if (known?.worker.hasFailed === false) {
       const mayStart = known.progress.look(known.worker.slowKey);
-      if (!mayStart || queue.settings.at(-1)?.activeMax === 1) known.worker.goOn();
+      const { activeMax, tenantActiveMax } = queue.settings.at(-1) ?? {};
+      if (!mayStart || activeMax === 1 || tenantActiveMax === 1) known.worker.goOn();
       return;
     }
     const isSlow = this.#scene.world.plan.badDay && queue.settings.at(-1)?.order === "key";

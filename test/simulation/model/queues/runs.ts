@@ -11,6 +11,7 @@ import type { Write } from "../writes.js";
 import type { Grant } from "./grant-ledger.js";
 import { isEnd, isNoJob } from "./queue-ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
+import { isGone, tenantIn } from "./tenants.js";
 
 export type Ending =
   | { readonly type: "return" | "throw" | "give-up" }
@@ -166,6 +167,13 @@ export class Runs {
       const { activeMax } = each.grant.limits;
       if (activeMax > 0 && nth >= activeMax)
         this.#violate("active-max", each, `beside ${nth} others, but the limit is ${activeMax}`);
+      const { tenantActiveMax: limit } = each.grant.limits;
+      const isSame = ({ queue, record }: Run): boolean =>
+        !isGone(queue, record) &&
+        tenantIn(each.grant, record) === tenantIn(each.grant, each.record);
+      const count = held.slice(0, nth).filter(isSame).length;
+      if (limit > 0 && count >= limit)
+        this.#violate("tenant-active-max", each, `beside ${count} of its tenant's ${limit}`);
     }
   }
 

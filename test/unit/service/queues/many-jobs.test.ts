@@ -72,7 +72,7 @@ test("the table and the lines keep a retry and its short error in 250 bytes", ()
   const yes = (): boolean => true;
   const lines = new ReadyJobs({
     isOrdered: true,
-    room: { jobs: 0 },
+    room: { jobs: 0, tenants: 0 },
     isWaiting: yes,
     isEarly: yes,
     isFree: yes,
