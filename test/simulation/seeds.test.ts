@@ -85,6 +85,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(2, "bad-kafka"),
     ...first(4, "schedules"),
     ...first(4, "slow"),
+    ...first(8, "tenants"),
     ...first(5, "pipelines"),
     ...first(20, "careless"),
     ...first(6, "transactions"),

@@ -27,6 +27,7 @@ import { restoreMutants } from "./restore-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
 import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
+import { tenantMutants } from "./tenant-mutants.js";
 import { transactionMutants } from "./transaction-mutants.js";
 
 function inFamily(family: FamilyName, some: readonly Mutant[]): Mutant[] {
@@ -46,6 +47,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("queues", queueMutants),
   ...inFamily("crashes", crashMutants),
   ...inFamily("jobs", jobMutants),
+  ...inFamily("tenants", tenantMutants),
   ...inFamily("events", eventMutants),
   ...inFamily("kafka", kafkaMutants),
   ...inFamily("bad-day", adverseConditionMutants),

@@ -1,0 +1,61 @@
+/** Planted bugs in the fairness between tenants, and in their limits. */
+import type { Mutant } from "./mutant.js";
+
+export const tenantMutants: readonly Mutant[] = [
+  {
+    name: "tenant-runs-one-job-too-many",
+    rule: "R-L21",
+    why: "a tenant exceeds tenantActiveMax",
+    file: "src/service/queues/tenant-loads.ts",
+    find: "this.runningCount(tenant) < this.#activeMax",
+    replace: "this.runningCount(tenant) <= this.#activeMax",
+  },
+  {
+    name: "tenants-forget-adopted-leases",
+    rule: "R-L21",
+    why: "a tenant exceeds tenantActiveMax after an election",
+    file: "src/service/queues/tenant-loads.ts",
+    find: "this.#unread.add(offset);",
+    replace: "",
+  },
+  {
+    name: "tenant-never-rests",
+    rule: "R-L21",
+    why: "a tenant's jobs start too close together",
+    file: "src/service/queues/tenant-loads.ts",
+    find: " && !this.#resting.has(tenant)",
+    replace: "",
+  },
+  {
+    name: "new-leader-ignores-the-interval",
+    rule: "R-L21",
+    why: "a tenant's jobs start too close together across an election",
+    file: "src/service/queues/tenant-loads.ts",
+    find: "return this.#inheritedMs === -Infinity;",
+    replace: "return true;",
+  },
+  {
+    name: "tenants-only-take-turns",
+    rule: "R-L21",
+    why: "a tenant with slow jobs collects all slots",
+    file: "src/service/queues/tenant-queues.ts",
+    find: "runningCount * ranks.perRunning + tenant.serial",
+    replace: "tenant.serial",
+  },
+  {
+    name: "tenant-stays-limited",
+    rule: "R-L21",
+    why: "a tenant's jobs never start again",
+    file: "src/service/queues/tenant-loads.ts",
+    find: "      onLoad(first.tenant, false);\n",
+    replace: "",
+  },
+  {
+    name: "tenant-forgets-its-gap",
+    rule: "R-L21",
+    why: "jobs beyond a tenant's buffer never run",
+    file: "src/service/queues/tenant-queues.ts",
+    find: "tenant.from = found.to < tenant.to ? found.to : Infinity;",
+    replace: "tenant.from = Infinity;",
+  },
+];
