@@ -2,8 +2,8 @@
  * `npm run bench`: measures how fast three real nodes on this machine acknowledge records, and how
  * fast the machine itself is. docs/internals/performance.md explains the results.
  *
- * Only age, growth, followers and the comparison with BullMQ have bounds that can fail. Other
- * figures hold only for their machine.
+ * Only age, growth, followers, tenants and the comparison with BullMQ have bounds that can fail.
+ * Other figures hold only for their machine.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -25,6 +25,7 @@ import { clientPoints, pointGroups, selected } from "./points/points.js";
 import { etcdTable, pointTable } from "./points/results.js";
 import { runIn, withStage } from "./points/stage.js";
 import { compareBullmq, redisMissing, redisVersion } from "./queues/bullmq.js";
+import { measureTenants } from "./queues/tenants.js";
 import { tryFollowers } from "./sizes/followers.js";
 import { tryGrowth } from "./sizes/growth/try-growth.js";
 
@@ -91,6 +92,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   const { within, peer } = options;
   if (options.set === "age") return tryAge(options, say);
   if (options.set === "failover") return measureFailover(options, say);
+  if (options.set === "tenants") return measureTenants(options, say);
   if (options.isPaired) return compareClients(options, say);
   if (options.isCloud) return measureCloud(options, say);
   if (options.isGrowth) return tryGrowth(options, say);

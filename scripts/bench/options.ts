@@ -16,6 +16,7 @@ const help = `npm run bench -- [options]
   --cloud          instead, measure with syncs of 2 ms and round trips of 2 and 40 ms
   --set costs      other points: batches over HTTP, atomic appends, 1000 logs
   --set failover   instead, measure how long writes pause if the leader is killed or frozen
+  --set tenants    instead, measure a small tenant's wait behind a backlog, and fail at a miss
   --rounds N       the turns of each side of a comparison (default 5)
   --followers N    instead, measure what N followers of different keys cost, and fail at a miss
   --growth         instead, measure the costs of large logs, and fail if one misses its aim
@@ -39,7 +40,7 @@ Paired runs, in which two systems take turns in short slices:
   --scale N        with --set age: the share of the rows and calls (default 1)
   --only ROW,…     the small calls are append, last, commit, atomic, update and jobs. Others are
                    single, read, batch, offset, compressed, idempotent, schedule, cancel, delete,
-                   transaction, hot, http, zones, regions, rate, and with --set age, heap
+                   transaction, hot, tenants, http, zones, regions, rate, and with --set age, heap
   --rounds N       how often all processes are started (default 8; for age and profiles 1)
   --seconds N      the time of each side for each row and round (default 8, for age 3)
   --warm-calls N   calls before a row is measured (default 10000; expensive rows make fewer)
@@ -49,7 +50,7 @@ Paired runs, in which two systems take turns in short slices:
   --profiles DIR   write CPU profiles of the warm leader, gateway and client for each row
 `;
 
-const sets = ["usual", "costs", "age", "failover"] as const;
+const sets = ["usual", "costs", "age", "failover", "tenants"] as const;
 const peers = ["etcd", "nats", "redis", "bullmq"] as const;
 
 const flags = {

@@ -5,32 +5,25 @@
  *
  *     npx tsx scripts/memory/measure.ts [PATTERN]
  */
-import { existsSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
 
-import { until } from "../../test/support/cluster/poll.js";
 import { freePort } from "../../test/support/cluster/ports.js";
-import { mebibyte, patienceMs } from "../bench/loads/bulk.js";
+import { mebibyte } from "../bench/loads/bulk.js";
 import { describeMachine, machineLine } from "../bench/machine/machine.js";
 import { usageOf } from "../bench/machine/usage.js";
 import { connectionFills } from "./connections.js";
 import type { Fill } from "./fill.js";
 import { failureFills } from "./jobs.js";
 import { kafkaFills } from "./kafka.js";
+import { memoryOf } from "./node-memory.js";
 import { Stage } from "./stage.js";
 import { tableFills } from "./tables.js";
 
 const scrapeCount = 5;
 
 /** The heap and the buffers that survive a garbage collection. */
-async function heldBytes({ cluster, leader: { pid } }: Stage): Promise<number> {
-  const path = join(cluster.directory, `${pid}.memory`);
-  rmSync(path, { force: true });
-  process.kill(pid, "SIGUSR2");
-  const read = async () => (existsSync(path) && readFileSync(path, "utf8")) || undefined;
-  const text = await until("the node's memory", read, { timeoutMs: patienceMs });
-  const { heapUsed, external } = JSON.parse(text) as NodeJS.MemoryUsage;
+async function heldBytes({ cluster, leader }: Stage): Promise<number> {
+  const { heapUsed, external } = await memoryOf(cluster, leader);
   return heapUsed + external;
 }
 

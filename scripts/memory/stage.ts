@@ -13,13 +13,13 @@ import type { NodeProcess } from "../../test/support/cluster/harness.js";
 import { until } from "../../test/support/cluster/poll.js";
 import { mebibyte, oneRecord, patienceMs, produceMessages } from "../bench/loads/bulk.js";
 import type { Batch } from "../bench/loads/bulk.js";
+import { probeVariables } from "./node-memory.js";
 
 interface HttpCall {
   readonly body?: string | Buffer | object;
 }
 
 const nodeFlags = ["--log-level", "warn", "--voters", "1", "--request-timeout-ms", `${patienceMs}`];
-const probe = new URL("memory-probe.mjs", import.meta.url).href;
 
 export class Stage {
   readonly cluster = new TestCluster({ within: tmpdir() });
@@ -33,10 +33,7 @@ export class Stage {
   }
 
   async start(flags: readonly string[]): Promise<void> {
-    const env = {
-      NODE_OPTIONS: `${process.env["NODE_OPTIONS"] ?? ""} --import ${probe}`,
-      PROBE_DIRECTORY: this.cluster.directory,
-    };
+    const env = probeVariables(this.cluster);
     await this.cluster.prepare([...nodeFlags, ...flags], { launch: { env } });
     await this.#launch();
   }

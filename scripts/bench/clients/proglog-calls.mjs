@@ -43,6 +43,7 @@ const contents = {
 const keyedLogs = ["small", "bulk", "tiny", "reminders"];
 const logsOf = {
   jobs: ["empty"],
+  tenants: ["empty"],
   last: ["small"],
   history: ["small"],
   update: ["small"],
@@ -261,12 +262,16 @@ export const rows = {
     load.repeat(await load.open(connect), call);
   },
   /** A backlog would leave no worker idle. So with idle workers, each job adds the next. */
-  async jobs(load) {
+  async jobs(load, hasTenants = false) {
     const [adder] = await load.open(connect, 1);
     const name = newName();
     const log = adder.log(name, { create: true });
     await log.queue("q0").set({ leaseMs });
-    const add = (count) => inBulk(log, count, () => value);
+    // Another build runs the same jobs without the setting, which shows what fairness costs.
+    if (hasTenants && !checkout) await log.queue("q0").set({ tenantSeparator: "/" });
+    let serial = 0;
+    const make = () => (hasTenants ? { key: `${serial % 100}/${serial++}`, value } : value);
+    const add = (count) => inBulk(log, count, make);
     if (idle === undefined) load.supply = add;
     await add(load.inFlight * (idle === undefined ? spareJobsPerCaller : 1));
     const work = (client, at) => {
@@ -280,6 +285,9 @@ export const rows = {
     await openIdle(load, (client, at) => work(client, load.clients + at));
     await load.open((at) => work(clients[at], 0));
     await load.repeatJobs(idle === undefined ? undefined : () => log.produce(value));
+  },
+  async tenants(load) {
+    await this.jobs(load, true);
   },
   async commit(load) {
     const clients = await load.open(connect);

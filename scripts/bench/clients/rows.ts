@@ -90,6 +90,7 @@ const kinds: readonly Kind[] = [
     warmShare: 0.1,
   },
   { name: "jobs", title: "jobs of 10 ms" },
+  { name: "tenants", title: "jobs of 10 ms with keys of 100 tenants" },
   { name: "schedule", title: "add and remove a schedule", warmShare: 0.5 },
   { name: "offset", title: "a read at an offset" },
   { name: "compressed", title: "a compressed read", call: "offset", setup: "compressed" },
