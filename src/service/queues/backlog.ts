@@ -199,6 +199,11 @@ export class Backlog {
     this.#parts.onChange();
   }
 
+  /** Call this when a lease was never sent to its worker. */
+  unsent({ offset, tenant }: Lease): void {
+    if (tenant !== undefined) this.#loads?.unsent(offset, tenant);
+  }
+
   /** Call this when other settings than those of `reorder` have changed. */
   limitsChanged(): void {
     this.#loads?.limitsChanged();
@@ -211,6 +216,7 @@ export class Backlog {
 
   /** True if jobs wait for their tenants' limits, and no other tenant has a job to start. */
   get waitsForTenantLimits(): boolean {
+    if (this.#classes.some(({ hasUnseenJobs }) => hasUnseenJobs)) return false;
     const all = this.#classes.flatMap(({ tenants }) => tenants ?? []);
     return all.some((one) => one.limitedCount > 0) && !all.some((one) => one.hasCandidates);
   }

@@ -454,7 +454,9 @@ export class Dispatcher {
       for (const lease of leases) {
         lease.isUnsent = false;
         lease.startedAtMs = startedAtMs;
-        if (!given.has(lease.offset)) this.holders.release(lease);
+        if (given.has(lease.offset)) continue;
+        this.backlog.unsent(lease);
+        this.holders.release(lease);
       }
       if (jobs.length < leases.length)
         this.#throttle.unsent(leases.length - jobs.length, grantedMs);

@@ -158,9 +158,9 @@ export class PriorityClass {
 
   /** True while this class holds back new jobs, because the queue table is too large. */
   get isStalled(): boolean {
-    return (
-      this.#isReadStalled || (this.tenants !== undefined && this.#tasks.has(this.#names.space))
-    );
+    if (this.tenants === undefined) return this.#isReadStalled;
+    // Reading ahead stalls long before the known jobs have started.
+    return this.#tasks.has(this.#names.space) || (this.#isReadStalled && this.tenants.size === 0);
   }
 
   /** True while it waits for a read, or for its next try. */
@@ -264,9 +264,18 @@ export class PriorityClass {
     if (this.tenants !== undefined && this.#mayReadAhead) this.#search("ahead");
   }
 
+  /** True if the bounds of reading ahead may hide the jobs of other tenants. */
+  get hasUnseenJobs(): boolean {
+    if (this.tenants === undefined || this.#mayReadAhead) return false;
+    const { replica, queue } = this.#parts;
+    const { endOffset } = replica.logs.boundsOf(queue.log);
+    return queue.jobs.nextOpen(this.next.offset) < endOffset;
+  }
+
   get #mayReadAhead(): boolean {
-    const { room, reader, queue } = this.#parts;
-    if (room.tenants <= 0) return false;
+    const { room, reader, queue, limits } = this.#parts;
+    // Other queues may have used up the room, so each class may always know a few tenants.
+    if (room.tenants <= 0 && (this.tenants?.size ?? 0) >= limits.aheadMax / 1000) return false;
     if (this.#coldJobsLeft > 0) return true;
     const from = Math.min(this.next.offset, this.#dueTimes.firstDuePage * pageJobs);
     return !reader.isCold(queue.log, from);
@@ -453,6 +462,10 @@ export class PriorityClass {
   /** Jobs that were read ahead must respect the table's limits too, as `#readOpen` does. */
   #hasSpaceFor(offset: number): boolean {
     if (!this.#parking.isOverShare(offset)) return true;
+    // `#readOpen` has passed these jobs long before they became stragglers.
+    const to = Math.min(offset, this.#parts.readTo());
+    if (to > this.#parts.queue.jobs.floor && this.#parking.hasStragglers(offset))
+      this.#tasks.start("stragglers", async () => this.#parking.parkStragglers(to));
     if (!this.#tasks.has(this.#names.space)) this.#tasks.pause(this.#names.space);
     return false;
   }

@@ -234,7 +234,9 @@ export class Queues {
     const { queue, provisionalEnd } = dispatcher.queue;
     const mayAdopt = hasOptions && provisionalEnd !== undefined;
     if (isChange || mayAdopt) {
-      checkTenantLimits({ ...dispatcher.queue.settings, ...given });
+      // Two changes at once can leave a limit without a separator. That mustn't prevent a pause.
+      if (Object.keys(given).some((setting) => setting.startsWith("tenant")))
+        checkTenantLimits({ ...dispatcher.queue.settings, ...given });
       const settings = await this.#storable(log, given);
       const adopt = async (): Promise<boolean> => {
         const first = from === "latest" ? from : offsetOf(from, endOffset);
@@ -394,7 +396,7 @@ export class Queues {
       ...counts,
       ...(queue.erased !== undefined && { erased: queue.erased }),
       ...(queue.provisionalEnd !== undefined && { provisional: true }),
-      ...(dispatcher.backlog.waitsForTenantLimits && { tenantLimited: true }),
+      ...(counts.waiting > 0 && dispatcher.backlog.waitsForTenantLimits && { tenantLimited: true }),
       ...(isCounting && { counting: true }),
       workers,
     };

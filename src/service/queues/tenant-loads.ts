@@ -29,6 +29,7 @@ export interface TenantLoadsParts extends Pick<
 
 interface Start {
   readonly tenant: TenantId;
+  readonly offset: number;
   readonly atMs: number;
 }
 
@@ -41,10 +42,10 @@ export class TenantLoads {
   /** The running jobs whose tenants must be read from their records. */
   readonly #unread = new Set<number>();
   /** The tenants whose interval hasn't passed, and their last starts, oldest first. */
-  readonly #resting = new Set<TenantId>();
+  readonly #resting = new Map<TenantId, Start>();
   readonly #starts = new Heap<Start>(
     ({ atMs }) => atMs,
-    () => true,
+    (start) => this.#resting.get(start.tenant) === start,
   );
   #inheritedMs: number;
   #timer: Timer | undefined;
@@ -94,12 +95,20 @@ export class TenantLoads {
   /** Notes a job that starts now. */
   started(offset: number, tenant: TenantId): void {
     if (this.#intervalMs > 0) {
-      this.#resting.add(tenant);
-      this.#starts.push({ tenant, atMs: this.#parts.clock.now() });
+      const start = { tenant, offset, atMs: this.#parts.clock.now() };
+      this.#resting.set(tenant, start);
+      this.#starts.push(start);
       if (this.#timer === undefined) this.#endIntervals();
     }
     this.#count(offset, tenant);
     this.#parts.onLoad(tenant, true);
+  }
+
+  /** Refunds the interval of a job that was never sent to a worker. */
+  unsent(offset: number, tenant: TenantId): void {
+    if (this.#resting.get(tenant)?.offset !== offset) return;
+    this.#resting.delete(tenant);
+    this.#parts.onLoad(tenant, false);
   }
 
   /** Notes a job that has started in an earlier term, or with other settings. */

@@ -92,6 +92,10 @@ export class TenantQueues {
     for (const tenants of [this.#all, this.#postponed, this.#limited]) tenants.clear();
   }
 
+  get size(): number {
+    return this.#all.size;
+  }
+
   get hasPostponed(): boolean {
     return this.#postponed.size > 0;
   }
