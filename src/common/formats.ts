@@ -78,6 +78,8 @@ export const formatFor = {
   wideKeys: 9,
 
   // Release 0.11.0
-  /** A queue's settings for tenants. */
+  /** A queue's settings for tenants, and selecting jobs by `keyPrefix`. */
   tenants: 10,
+  /** The event of a failed attempt has the error's code and causes. */
+  eventCauses: 10,
 } as const;

@@ -464,12 +464,14 @@ export class StateMachine {
   #appendEvents(nowMs: number, term: number): number[] {
     assert(this.#format >= formatFor.queueEvents, "events are in force");
     this.#timestampMs = Math.max(this.#timestampMs, nowMs);
-    return this.#events.take(nowMs).map(({ log, records, count, erases }) => {
-      const added = { log, records, count, recordsCrc: checksumOfRecords(records) };
-      const { offset } = this.#store(added, [], term);
-      if (erases === true) this.#cleaning.begin(log, offset, this.#timestampMs);
-      return log;
-    });
+    return this.#events
+      .take({ nowMs, format: this.#format })
+      .map(({ log, records, count, erases }) => {
+        const added = { log, records, count, recordsCrc: checksumOfRecords(records) };
+        const { offset } = this.#store(added, [], term);
+        if (erases === true) this.#cleaning.begin(log, offset, this.#timestampMs);
+        return log;
+      });
   }
 
   #applyFrame(frame: Buffer, header: FrameHeader, term: number): Applied {

@@ -75,7 +75,7 @@ export function historyLines(events: readonly JobEvent[]): string[] {
     const { waitMs, runMs } = timesOf(event, events[at - 1]);
     const end = result
       ? `offset ${result.offset} of the log ${result.log}`
-      : errorSummary({ error });
+      : errorSummary({ ...event, error });
     return [
       `${attempt}`,
       outcome,

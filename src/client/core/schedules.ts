@@ -10,13 +10,16 @@ import type {
   ScheduleRule,
   SchedulesPage,
 } from "../../common/api/schedules.js";
+import { slipIn } from "../../common/api/rule-slips.js";
 import { everyMsRange } from "../../common/api/schedules.js";
-import type { CallOptions } from "./calls.js";
+import { millisecondsHint } from "../../common/text/duration.js";
+import type { CallOptions, Calls } from "./calls.js";
 import { beforeChange, hasCode, invalid } from "./errors.js";
 import type { LogLookup } from "./log-lookup.js";
 import { refuseUnknownOptions } from "./options/known-options.js";
 import { checkRecord, json, JsonValue, warnOfLoss } from "./options/record-input.js";
 import type { RecordInput, RecordValue } from "./options/record-input.js";
+import { warnOnce } from "./options/undefined-options.js";
 import type { Deadline } from "./retries.js";
 
 /** Options of `schedule`. The key of the records is the schedule's name by default. */
@@ -45,6 +48,7 @@ export async function putSchedule(
   const put = async (limits: Deadline): Promise<Schedule> => {
     const asked = { name: checkName(name), ...checkRule(rule), ...contentOf(value, options) };
     warnOfLoss(log, value);
+    warnOfSlip(log.calls, asked);
     const logId = await beforeChange(log.find(limits, "linearizable", "append"));
     if (hasRules(options)) await log.calls.requireJobOptions(log.name, limits);
     const request = { ...asked, log: log.name, logId };
@@ -54,6 +58,12 @@ export async function putSchedule(
     log: log.name,
     schedule: name,
   });
+}
+
+/** Warns if a rule probably doesn't mean what it seems to. */
+export function warnOfSlip(calls: Calls, rule: ScheduleRule): void {
+  const slip = slipIn(rule);
+  if (slip !== undefined) warnOnce(calls, slip);
 }
 
 export async function listSchedules(log: LogLookup, options: CallOptions): Promise<Schedule[]> {
@@ -122,7 +132,8 @@ export function checkRule(rule: ScheduleRule): ScheduleRule {
   if (everyMs === undefined) return { cron, timeZone };
   if (timeZone !== undefined) throw invalid("timeZone needs cron. It has no effect on everyMs.");
   if (Number.isInteger(everyMs) && everyMs >= minimum && everyMs <= maximum) return { everyMs };
-  throw invalid(`everyMs must be an integer from ${minimum} to ${maximum}.`);
+  const hint = millisecondsHint(everyMs);
+  throw invalid(`everyMs must be an integer from ${minimum} to ${maximum}. ${hint}`);
 }
 
 /** Copies the record, because the caller may change it between tries. */

@@ -3,6 +3,7 @@
  * its key an id (ADR-0082). An invalid option is refused, but an invalid header is ignored.
  */
 import { ProglogError } from "../errors.js";
+import { millisecondsHint } from "../text/duration.js";
 import type { KeyCondition, Unique } from "./keys.js";
 import type { Priority } from "./queues.js";
 import { priorities, queueRanges } from "./queues.js";
@@ -37,8 +38,9 @@ function isValid(name: keyof JobRules, value: unknown): value is string | number
   return Number.isInteger(value) && Number(value) >= minimum && Number(value) <= maximum;
 }
 
-function invalid(field: string, rest: string): ProglogError {
-  return new ProglogError("invalid-request", `${field} ${rest}.`, { fields: { field } });
+function invalid(field: string, rest: string, hint = ""): ProglogError {
+  const detail = `${field} ${rest}. ${hint}`.trimEnd();
+  return new ProglogError("invalid-request", detail, { fields: { field } });
 }
 
 /** @throws ProglogError `invalid-request` that names the field. */
@@ -51,7 +53,8 @@ export function headersOfRules(given: Given): Record<string, string> {
     else if (name === "priority") throw invalid(name, `must be one of ${priorities.join(", ")}`);
     else {
       const { minimum, maximum } = queueRanges[name];
-      throw invalid(name, `must be an integer from ${minimum} to ${maximum}`);
+      const hint = name === "backoffMs" ? millisecondsHint(value) : "";
+      throw invalid(name, `must be an integer from ${minimum} to ${maximum}`, hint);
     }
   }
   return headers;

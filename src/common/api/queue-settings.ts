@@ -4,6 +4,7 @@
  */
 import { ProglogError } from "../errors.js";
 import { formatFor } from "../formats.js";
+import { millisecondsHint } from "../text/duration.js";
 
 /** The settings of a queue. */
 export interface QueueSettings {
@@ -202,6 +203,7 @@ export const queueSettings = {
     default: null,
     ...ofTenants,
     flag: { name: "tenant-separator", help: "ends a key's tenant; --no-tenant-separator: none" },
+    title: "Tenant separator",
   },
   tenantActiveMax: {
     kind: "limit",
@@ -276,7 +278,8 @@ export function settingsInFormat<Given extends Partial<QueueSettings>>(
 export function checkQueueSetting(name: QueueSettingName, value: unknown, field: string): void {
   const wanted = value === undefined ? undefined : lackOf(queueSettings[name], value);
   if (wanted === undefined) return;
-  throw new ProglogError("invalid-request", `${field} must be ${wanted}.`);
+  const hint = queueSettings[name].kind === "duration" ? ` ${millisecondsHint(value)}` : "";
+  throw new ProglogError("invalid-request", `${field} must be ${wanted}.${hint}`);
 }
 
 /** What the value should be, if it doesn't fit. */

@@ -28,3 +28,10 @@ export function formatDuration(ms: number): string {
   const unit = (["d", "h", "m", "s"] as const).find((name) => ms % unitsMs[name] === 0) ?? "ms";
   return ms === 0 ? "0" : `${String(ms / unitsMs[unit])}${unit}`;
 }
+
+/** A sentence for an error about an option in milliseconds. It converts a value such as `5s`. */
+export function millisecondsHint(given: unknown): string {
+  const ms = typeof given === "string" ? parseDuration(given) : undefined;
+  if (ms === undefined) return "It takes a number of milliseconds.";
+  return `It takes a number of milliseconds, so write ${ms} instead of ${JSON.stringify(given)}.`;
+}

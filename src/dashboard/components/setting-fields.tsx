@@ -34,7 +34,22 @@ function Control(props: { readonly field: Field; readonly value: Value | undefin
   return (
     <div>
       <label for={id}>{field.title}</label>
-      {"choices" in field ? (
+      {"note" in field ? (
+        <>
+          <input
+            id={id}
+            name={field.name}
+            type="text"
+            spellcheck={false}
+            autocapitalize="off"
+            defaultValue={String(value ?? "")}
+            aria-describedby={`${id}-note`}
+          />
+          <span class="note" id={`${id}-note`}>
+            {field.note}
+          </span>
+        </>
+      ) : "choices" in field ? (
         <select id={id} name={field.name}>
           {field.choices.map(([choice, text]) => (
             <option value={String(choice)} selected={choice === value}>

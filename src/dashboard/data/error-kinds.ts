@@ -4,7 +4,7 @@
  * Messages that differ only in ids, addresses or quoted names are one kind. A kind is named by a
  * text that all of them contain, so that the filter `error` selects them.
  */
-import { errorMentions, jobErrorOf } from "../../common/api/job-error.js";
+import { errorMentions, errorSummary, jobErrorOf } from "../../common/api/job-error.js";
 
 const kindsMax = 5;
 /** So few variants of a message, such as two status codes, are kinds of their own. */
@@ -19,10 +19,10 @@ export interface ErrorKind {
 
 /** @param errors As a node stores them, with their details. */
 export function errorKinds(errors: readonly string[]): ErrorKind[] {
-  const messages = errors.map((error) => jobErrorOf(error).error ?? "");
   const shapes = new Map<string, Set<string>>();
-  for (const message of messages) {
-    const [line = ""] = message.trim().split(/[\r\n]/, 1);
+  for (const error of errors) {
+    // The summary has the cause, which tells one "fetch failed" from another.
+    const [line = ""] = errorSummary(jobErrorOf(error)).split("\r", 1);
     const shape = line
       .split(" ")
       .map((word) => (variable.test(word) ? "" : word))

@@ -20,7 +20,7 @@ const timeUnits: Units = Object.entries({
 const sizeUnits: Units = Object.entries({ GiB: 2 ** 30, MiB: 2 ** 20, KiB: 2 ** 10, B: 1 });
 
 /** The value of a setting. */
-export type Value = number | string | boolean;
+export type Value = number | string | boolean | null;
 
 interface Named {
   /** As in the body of a request. */
@@ -40,8 +40,13 @@ interface ChoiceField extends Named {
   readonly choices: readonly (readonly [value: string | boolean, text: string])[];
 }
 
+/** A setting that is a string, or null if its control is empty. */
+interface TextField extends Named {
+  readonly note: string;
+}
+
 /** A setting in a form. */
-export type Field = NumberField | ChoiceField;
+export type Field = NumberField | ChoiceField | TextField;
 
 const offOrOn = [
   [false, "off"],
@@ -66,6 +71,7 @@ export const logFields: readonly Field[] = [
 
 function queueField(row: QueueSettingRow & Named): Field {
   const { name, title, kind } = row;
+  if (kind === "separator") return { name, title, note: "such as /; empty is off" };
   if (!("range" in row))
     return { name, title, choices: row.kind === "choice" ? Object.entries(row.choices) : offOrOn };
   const { range } = row;
@@ -100,7 +106,7 @@ function exact(value: number, units: Units | undefined): string {
 
 /**
  * The settings that differ from those that the form started with. The others aren't sent, so they
- * can't undo what somebody else has changed meanwhile. An empty field changes nothing.
+ * can't undo what somebody else has changed meanwhile. An empty number changes nothing.
  *
  * @param typed Returns the text of a control. That of a unit is the unit's size.
  * @returns The settings, or a sentence that says which one is wrong.
@@ -113,6 +119,11 @@ export function changedSettings(
   const changed: Record<string, Value> = {};
   for (const field of fields) {
     const { name } = field;
+    if ("note" in field) {
+      // A space can be a separator, so the text isn't trimmed.
+      if (typed(name) !== (before[name] ?? "")) changed[name] = typed(name) || null;
+      continue;
+    }
     const text = typed(name).trim();
     const value =
       "choices" in field

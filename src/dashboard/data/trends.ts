@@ -27,7 +27,7 @@ export interface Period {
 interface CachedEvent {
   readonly offset: number;
   readonly atMs: number;
-  readonly event?: Omit<JobEvent, "error" | "worker" | "result">;
+  readonly event?: Omit<JobEvent, "error" | "errorDetails" | "worker" | "result">;
 }
 
 /** The events from `fromMs` to `toMs`. */
@@ -84,7 +84,8 @@ export async function readEvents(
 
 /** Anybody who may write to the log can append other records. */
 function heldOf({ offset, timestamp, headers, message }: SentRecord, queueId: number): CachedEvent {
-  const { error: _, worker: _worker, result: _result, ...event } = Object(message) as JobEvent;
+  const { error: _, errorDetails: _details, ...rest } = Object(message) as JobEvent;
+  const { worker: _worker, result: _result, ...event } = rest;
   const isOwn = headers?.[resultHeader] === `${queueId}/${event.offset}`;
   return {
     offset,

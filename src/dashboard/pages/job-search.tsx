@@ -1,11 +1,12 @@
 /**
- * The ways to find a queue's jobs: by offset, by key, and dead ones by their error.
+ * The ways to find a queue's jobs: by offset, by key, by key prefix, and dead ones by their error.
  * A filter is in the address. It limits the lists, and their buttons for all jobs.
  */
 import type { VNode } from "preact";
 
 import { goToFound } from "../components/actions.js";
 import { fieldOf, Step } from "../components/basics.js";
+import { isLoading, Pending } from "../components/stable-layout.js";
 import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
 import { errorKinds } from "../data/error-kinds.js";
 import { count, counted, offsetOf } from "../data/format.js";
@@ -20,6 +21,7 @@ import type { InQueue } from "./jobs.js";
 const typed = { type: "text", spellcheck: false, autocapitalize: "off" } as const;
 const firstPage = { from: "", retriesFrom: "" };
 const sampledJobsMax = 500;
+const errorLengthMax = 200;
 
 /** The offset of a key's newest job. Without an index, only unfinished jobs can be found. */
 async function findByKey(
@@ -79,7 +81,7 @@ export function OpenJob({ queue }: Pick<InQueue, "queue">): VNode {
 
 /** The fields of the filter. */
 export function JobFilter({ hasError }: { readonly hasError: boolean }): VNode {
-  const { key = "", error = "" } = address.value.query;
+  const { key = "", prefix = "", error = "" } = address.value.query;
   return (
     <form
       class="row"
@@ -88,7 +90,8 @@ export function JobFilter({ hasError }: { readonly hasError: boolean }): VNode {
       onSubmit={(event) => {
         const form = event.currentTarget;
         event.preventDefault();
-        go(linkWith({ key: fieldOf(form, "key"), error: fieldOf(form, "error"), ...firstPage }));
+        const keys = { key: fieldOf(form, "key"), prefix: fieldOf(form, "prefix") };
+        go(linkWith({ ...keys, error: fieldOf(form, "error"), ...firstPage }));
       }}
     >
       <input
@@ -98,6 +101,14 @@ export function JobFilter({ hasError }: { readonly hasError: boolean }): VNode {
         aria-label="Only jobs with this key"
         placeholder="Key"
         defaultValue={key}
+      />
+      <input
+        key={`prefix ${prefix}`}
+        name="prefix"
+        {...typed}
+        aria-label="Only jobs whose key starts with this text, such as one tenant's"
+        placeholder="Key prefix"
+        defaultValue={prefix}
       />
       {hasError && (
         <input
@@ -110,7 +121,9 @@ export function JobFilter({ hasError }: { readonly hasError: boolean }): VNode {
         />
       )}
       <button type="submit">Filter</button>
-      {key !== "" && <Step to={linkWith({ key: "", ...firstPage })}>All keys</Step>}
+      {key + prefix !== "" && (
+        <Step to={linkWith({ key: "", prefix: "", ...firstPage })}>All keys</Step>
+      )}
       {hasError && error !== "" && (
         <Step to={linkWith({ error: "", ...firstPage })}>All errors</Step>
       )}
@@ -120,10 +133,10 @@ export function JobFilter({ hasError }: { readonly hasError: boolean }): VNode {
 
 /** Links that filter by the most frequent errors. The list of jobs reports a failed request. */
 export function FrequentErrors({ queue }: Pick<InQueue, "queue">): VNode {
-  const { key, error: chosen } = address.value.query;
-  const parameters = { id: queue.id, key, limit: sampledJobsMax };
+  const { key, prefix, error: chosen } = address.value.query;
+  const parameters = { id: queue.id, key, keyPrefix: prefix, limit: sampledJobsMax };
   const path = pathOf(["logs", queue.log, "queues", queue.name, "dead"], parameters);
-  const { value } = usePoll(
+  const polled = usePoll(
     `${path} ${queue.dead > 0}`,
     async (round) => {
       const { jobs, next } = await round.json<{
@@ -135,26 +148,29 @@ export function FrequentErrors({ queue }: Pick<InQueue, "queue">): VNode {
     },
     { everyMs: 10_000, everyMsMax: 120_000 },
   );
-  // The line is always there, so that a late answer doesn't push the jobs down.
+  const { value } = polled;
   return (
-    <nav id="errors" class="row" aria-label="Frequent errors">
-      <span class="note">
-        Frequent errors{value?.among}
-        {value?.kinds.length === 0 && ": none"}
-      </span>
-      {value?.kinds.map(({ text, count: jobs }) => (
-        <a
-          class="button"
-          href={linkWith({ error: text, ...firstPage })}
-          aria-current={text === chosen ? "true" : undefined}
-        >
-          <code>
-            {visible(text, 80)}
-            {text.length > 80 && "…"}
-          </code>{" "}
-          <span class="count">{count(jobs)}</span>
-        </a>
-      ))}
-    </nav>
+    <>
+      <nav id="errors" class="row" aria-label="Frequent errors">
+        <span class="note">
+          Frequent errors{value?.among}
+          {value?.kinds.length === 0 && ": none"}
+        </span>
+        {value?.kinds.map(({ text, count: jobs }) => (
+          <a
+            class="button"
+            href={linkWith({ error: text, ...firstPage })}
+            aria-current={text === chosen ? "true" : undefined}
+          >
+            <code>
+              {visible(text, errorLengthMax)}
+              {text.length > errorLengthMax && "…"}
+            </code>{" "}
+            <span class="count">{count(jobs)}</span>
+          </a>
+        ))}
+      </nav>
+      {isLoading(polled) && <Pending />}
+    </>
   );
 }

@@ -7,6 +7,7 @@
 import type { VNode } from "preact";
 
 import { timesOf } from "../../common/api/attempt-times.js";
+import { detailsMark } from "../../common/api/job-error.js";
 import type { HistoryPage } from "../../common/api/job-events.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { JobStatus, QueueStatus } from "../../common/api/queues.js";
@@ -185,7 +186,10 @@ function Attempts({ history }: { readonly history: Polled<HistoryPage> }): VNode
           {
             title: "Error",
             kind: "wide",
-            cell: ({ error }) => error && <LastError text={error} />,
+            cell: ({ error, errorDetails }) =>
+              error && (
+                <LastError text={errorDetails ? error + detailsMark + errorDetails : error} />
+              ),
           },
         ]}
         rows={page?.rows}

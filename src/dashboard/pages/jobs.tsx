@@ -84,16 +84,20 @@ export function DelayedJobs(props: InQueue): VNode {
 }
 
 /** The filter in the address. Only dead jobs can be selected by their error. */
-function filterOf(state: JobList["state"]): Readonly<Record<"key" | "error", string>> {
-  const { key = "", error = "" } = address.value.query;
-  return { key, error: state === "dead" ? error : "" };
+function filterOf(
+  state: JobList["state"],
+): Readonly<Record<"key" | "keyPrefix" | "error", string>> {
+  const { key = "", prefix = "", error = "" } = address.value.query;
+  return { key, keyPrefix: prefix, error: state === "dead" ? error : "" };
 }
 
 /** Names the jobs of a list, with the filter. */
 function selected({ title, state }: JobList): string {
-  const { key, error } = filterOf(state);
+  const { key, keyPrefix, error } = filterOf(state);
   const withKey = key && ` with the key ${visible(key, 80)}`;
-  return title.toLowerCase() + withKey + (error && ` whose error contains "${visible(error)}"`);
+  const withPrefix = keyPrefix && ` with the key prefix ${visible(keyPrefix, 80)}`;
+  const withError = error && ` whose error contains "${visible(error)}"`;
+  return title.toLowerCase() + withKey + withPrefix + withError;
 }
 
 /** The segments of a job's page, and of its route. */
@@ -112,11 +116,12 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
   const [id, place] =
     list === "retries" ? [list, "retriesFrom" as const] : ["jobs", "from" as const];
   const { [place]: from } = address.value.query;
-  const { key, error } = filterOf(state);
+  const { key, keyPrefix, error } = filterOf(state);
   const parameters = {
     id: queue.id,
     from,
     key,
+    keyPrefix,
     error,
     hasFailed: part?.hasFailed,
     limit: pageJobs,
@@ -124,11 +129,14 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
   const path = pathOf(["logs", queue.log, "queues", queue.name, state], parameters);
   const polled = usePoll(path, async (round) => pageOf(await round.text(path)));
   useEffect(() => {
-    if (polled.problem?.code === "unsafe-change") props.onOlder?.();
+    // A leader that only lacks `keyPrefix` can tell retries apart.
+    if (polled.problem?.code === "unsafe-change" && !keyPrefix) props.onOlder?.();
   });
   const next = polled.value?.next ?? undefined;
   const hasJobs =
-    part || key || error ? from !== undefined || polled.value?.records[0] : queue[state] > 0;
+    part || key || keyPrefix || error
+      ? (from ?? next) !== undefined || polled.value?.records[0]
+      : queue[state] > 0;
   const tools = hasJobs && (
     <>
       {state === "dead" && queue.dead > pageJobs && <NewestDead queue={queue} />}
@@ -144,7 +152,11 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
         rows={polled.value?.records}
         hasFailed={polled.problem !== undefined}
         idOf={({ offset }) => offset}
-        empty={`There are no ${from === undefined ? "" : "more "}${selected(lists[list])}.`}
+        empty={
+          next === undefined
+            ? `There are no ${from === undefined ? "" : "more "}${selected(lists[list])}.`
+            : "No job on this page matches. The search continues on the next page."
+        }
       />
       {(from !== undefined || next !== undefined) && (
         <div class="card-foot">
@@ -218,7 +230,14 @@ function namingColumns(queue: QueueStatus): Column<ShownRecord>[] {
       kind: "tight",
       cell: ({ offset }) => <a href={linkTo(jobPath(queue, offset))}>{count(offset)}</a>,
     },
-    { title: "Key", cell: (job) => <Key record={job} /> },
+    {
+      title: "Key",
+      cell: (job) => (
+        <span class="job-key">
+          <Key record={job} />
+        </span>
+      ),
+    },
   ];
 }
 
@@ -258,8 +277,15 @@ export function Buttons(props: JobsProps & { readonly offset?: number }): VNode 
   const { state, part, run: [run, route] = [] } = lists[props.list];
   const isAll = offset === undefined;
   const which = isAll ? `all ${selected(lists[props.list])}` : `job ${offset}`;
-  const { key, error } = filterOf(state);
-  const selection = { id: queue.id, key, error, offsets: offset, hasFailed: part?.hasFailed };
+  const { key, keyPrefix, error } = filterOf(state);
+  const selection = {
+    id: queue.id,
+    key,
+    keyPrefix,
+    error,
+    offsets: offset,
+    hasFailed: part?.hasFailed,
+  };
   const path = ["logs", queue.log, "queues", queue.name, state];
   const send = async (method: "POST" | "DELETE", segments: string[]): Promise<string> => {
     const answer = await requestChange(pathOf(segments, selection), {
@@ -268,7 +294,7 @@ export function Buttons(props: JobsProps & { readonly offset?: number }): VNode 
     return counted((parseJson(await answer.text()) as { count: number }).count, "job");
   };
   const total = `The queue has ${counted(queue[state], `${state} job`)}.`;
-  const others = error ? "The other dead jobs" : key && "Jobs with other keys";
+  const others = error ? "The other dead jobs" : (key || keyPrefix) && "Jobs with other keys";
   const covered = part?.others ?? (others ? `${others} stay as they are.` : total);
   const all = error ? "all matches" : "all";
   const there = isAll ? `${covered} ` : "";

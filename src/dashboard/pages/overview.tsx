@@ -21,7 +21,7 @@ import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
 import { CreateLog } from "./log-settings.js";
-import { useQueues } from "./queues.js";
+import { deadCount, useQueues } from "./queues.js";
 
 const recordsOf = ({ records }: LogRow): number => records;
 const lagOf = ({ slowest }: LogRow): number => slowest?.lag ?? -1;
@@ -105,7 +105,7 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
             ["Size", known(rows && sumOf(rows, ({ bytes }) => bytes), size)],
             ["Need attention", known(troubled, count), Boolean(troubled) && "warn"],
             ["Total lag", known(lag, count)],
-            ["Dead jobs", known(dead, count), Boolean(dead) && "bad"],
+            ["Dead jobs", queues.value ? deadCount(queues.value) : "–", Boolean(dead) && "bad"],
           ]}
         />
         <RatePlot title="Appends to all logs" of={logs.value} />

@@ -187,7 +187,10 @@ function Change({ queue, refusal }: OfQueue): VNode {
   const submit = async (form: HTMLFormElement): Promise<string> => {
     const changes = changesIn(form, settings);
     if (Object.keys(changes).length === 0) return "Nothing was changed.";
-    const body = JSON.stringify({ ...changes, id });
+    // The limits for tenants need the separator, so they go with it.
+    const isOff = Reflect.get(changes, "tenantSeparator") === null;
+    const limits = isOff && { tenantActiveMax: 0, tenantIntervalMs: 0 };
+    const body = JSON.stringify({ ...limits, ...changes, id });
     await requestChange(pathOf(["logs", log, "queues", name]), { method: "PUT", body });
     return `Changed the settings of ${name}.`;
   };

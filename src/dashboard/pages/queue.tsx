@@ -120,7 +120,7 @@ function Parts(
   },
 ): VNode {
   const { queue, log, refusal } = props;
-  const { tab: named, key, period } = address.value.query;
+  const { tab: named, key, prefix, period } = address.value.query;
   const tab =
     [...listedStates, "finished", "workers", "schedules", "settings"].find(
       (one) => one === named,
@@ -133,7 +133,7 @@ function Parts(
       {queue.events == null && <EventsOffer {...props} />}
       <Tabs
         current={tab}
-        kept={{ key, period }}
+        kept={{ key, prefix, period }}
         tabs={[
           ["dead", "Dead", count(queue.dead)],
           ["delayed", "Delayed", count(queue.delayed)],

@@ -15,7 +15,7 @@ import type { Column } from "../components/table.js";
 import { linkTo } from "../data/address.js";
 import { partialConcern, queueConcerns, severityOf } from "../data/concerns.js";
 import type { Concern } from "../data/concerns.js";
-import { count, known } from "../data/format.js";
+import { count, counted, known } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
@@ -55,7 +55,9 @@ function columnsOf(partial: ReadonlySet<QueueStatus>): Column<QueueStatus>[] {
       rank: (queue) => severityOf(concernsOf(queue)),
     },
     ...counts.map(([title, rank]): Column<QueueStatus> => {
-      return { title, kind: "number", cell: (queue) => count(rank(queue)), rank };
+      const cell = (queue: QueueStatus): ComponentChildren =>
+        title === "Dead" ? deadCount([queue]) : count(rank(queue));
+      return { title, kind: "number", cell, rank };
     }),
   ];
 }
@@ -66,11 +68,28 @@ export function useQueues(log?: string): Polled<QueueStatus[]> {
   return usePoll(path.join("/"), async (round) => round.list<QueueStatus>(path));
 }
 
+/** The number of dead jobs, as a link to them. If several queues have some, it links to a list. */
+export function deadCount(queues: readonly QueueStatus[]): ComponentChildren {
+  const [first, ...others] = queues.filter(({ dead }) => dead > 0);
+  const sum = sumOf(queues, ({ dead }) => dead);
+  if (first === undefined) return count(sum);
+  const link =
+    others.length === 0
+      ? linkTo(["logs", first.log, "queues", first.name], { tab: "dead" })
+      : linkTo(["queues"], { sort: "Dead" });
+  return (
+    <a href={link} aria-label={`Show ${counted(sum, "dead job")}`}>
+      {count(sum)}
+    </a>
+  );
+}
+
 /** The counts of these queues together. */
 export function countsOf(queues: readonly QueueStatus[] | undefined): Fact[] {
   return counts.map(([title, numberOf]) => {
     const sum = queues && sumOf(queues, numberOf);
-    return [title, known(sum, count), title === "Dead" && Boolean(sum) && "bad"];
+    if (title === "Dead" && queues && sum) return [title, deadCount(queues), "bad"];
+    return [title, known(sum, count)];
   });
 }
 

@@ -120,7 +120,8 @@ async function save(
   });
   const path = pathOf(["logs", log.name, "schedules", name]);
   const answer = await requestChange(path, { method: "PUT", body });
-  return `Its next run is at ${fullTime((parseJson(await answer.text()) as Schedule).nextMs)}.`;
+  const saved = parseJson(await answer.text()) as Schedule;
+  return `Its next run is at ${fullTime(saved.nextMs)}. ${slipIn(saved) ?? ""}`.trimEnd();
 }
 
 /** The text of a control, if the user has edited it. A control changes line breaks by itself. */

@@ -436,6 +436,7 @@ export const schemas = {
       startedAtMs: integer,
       worker: text,
       error: text,
+      errorDetails: { ...text, description: "The error's name and code, and its causes" },
       result: objectOf({ log: text, offset: integer }),
     },
   ),

@@ -13,6 +13,7 @@ import type { Steps } from "../../common/work-budget.js";
 import type { IntegerRange } from "../openapi/description.js";
 import { jsonDepthMax, scanJson } from "./json-scan.js";
 import type { JsonVisitor } from "./json-scan.js";
+import { millisecondsHint } from "../../common/text/duration.js";
 
 export interface JsonObject {
   /** A client can use any name, even `__proto__`. So read only own properties. */
@@ -84,7 +85,8 @@ export function integerField(
     Number(value) > range.maximum
   ) {
     const bounds = `${String(range.minimum)} to ${String(range.maximum)}`;
-    throw invalid(`The field ${name} must be an integer from ${bounds}.`, name);
+    const hint = /Ms(Max)?$/.test(name) ? ` ${millisecondsHint(value)}` : "";
+    throw invalid(`The field ${name} must be an integer from ${bounds}.${hint}`, name);
   }
   return Number(value);
 }

@@ -569,6 +569,9 @@ export class Queues {
     checkSelection(selection);
     await this.#lead();
     await this.#parts.logs.confirmLead();
+    // Otherwise, the call would work or fail depending on which member leads.
+    if (selection.keyPrefix !== undefined)
+      await this.#parts.replica.formats.ensure(formatFor.tenants);
     const dispatcher = await this.#find(selection);
     if (selection.state === "any" || selection.state === "active") return dispatcher;
     await dispatcher.backlog.scan().catch((cause: unknown) => {

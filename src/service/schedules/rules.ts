@@ -45,6 +45,8 @@ export class Rules {
     }
     const rule = { cron: cron.trim().split(/\s+/).join(" "), timeZone: timeZone ?? "UTC" };
     this.#checkZone(rule.timeZone);
+    if (rule.cron.startsWith("@every"))
+      throw invalid("cron doesn't take @every. Give the schedule an interval instead.");
     // The library also accepts a date or a seventh field, which would allow a schedule that ends.
     if (rule.cron.length > 1000 || !/^(@[a-z]+|[^\s:]+( [^\s:]+){4,5})$/i.test(rule.cron))
       throw invalid(
@@ -67,7 +69,8 @@ export class Rules {
     } catch {
       // The error below says the same.
     }
-    throw invalid('timeZone must be a name such as "Europe/Berlin" or "UTC".');
+    const hint = zoneHint(timeZone);
+    throw invalid('timeZone must be a name such as "Europe/Berlin" or "UTC". ' + hint);
   }
 
   /** The cost of `next` for this rule, in the units of `WorkBudget`. */
@@ -114,6 +117,15 @@ export class Rules {
     const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d+):(\d+)/.exec(format.format(atMs)) ?? [];
     return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
   }
+}
+
+/** Says what to write instead of an unknown zone. It knows cities, such as "New York". */
+function zoneHint(timeZone: string): string {
+  const city = timeZone.slice(timeZone.lastIndexOf("/") + 1).trim();
+  const end = `/${city.replaceAll(" ", "_").toLowerCase()}`;
+  const meant = Intl.supportedValuesOf("timeZone").find((name) => name.toLowerCase().endsWith(end));
+  if (meant !== undefined) return `Did you mean "${meant}"?`;
+  return "Use a name from the IANA database, not an offset or an abbreviation.";
 }
 
 type OffsetAt = (atMs: number) => number;

@@ -11,6 +11,7 @@
 import { jobErrorOf } from "../../common/api/job-error.js";
 import type { JobEvent } from "../../common/api/job-events.js";
 import { resultHeader } from "../../common/api/job-results.js";
+import { formatFor } from "../../common/formats.js";
 import { writeRecord } from "../../common/record.js";
 import type { CleaningTable } from "../cleaning-table.js";
 import type { LogTable } from "../log-table.js";
@@ -63,6 +64,12 @@ export interface Emitted {
   readonly erases?: true;
 }
 
+/** The time of the entry that is being applied, and the disk format that is in force for it. */
+interface EntryFacts {
+  readonly nowMs: number;
+  readonly format: number;
+}
+
 interface EventRecord {
   readonly key: string;
   /** The value of the record header that identifies the job. */
@@ -108,15 +115,15 @@ export class Events {
       this.#tombstones.push({ log, records, count: 1, erases: true });
   }
 
-  /** Returns what the entry must append, in this order. @param nowMs The entry's time. */
-  take(nowMs: number): Emitted[] {
+  /** Returns what the entry must append, in this order. */
+  take(entry: EntryFacts): Emitted[] {
     const byLog = new Map<number, EventRecord[]>();
     for (const { queue, name, endings } of this.#runs) {
       const log = eventLogFor(this.#table, queue.log, name);
       if (typeof log !== "number") continue;
       const records = byLog.get(log) ?? [];
       for (const ending of endings) {
-        const record = this.#recordOf(queue, ending, nowMs);
+        const record = this.#recordOf(queue, ending, entry);
         if (record !== undefined) records.push(record);
       }
       if (records.length === 0) continue;
@@ -131,14 +138,14 @@ export class Events {
   }
 
   /** Builds an event. Returns undefined if the job is being erased, along with its past events. */
-  #recordOf(queue: Queue, ending: AttemptEnd, nowMs: number): EventRecord | undefined {
+  #recordOf(queue: Queue, ending: AttemptEnd, entry: EntryFacts): EventRecord | undefined {
     const { offset, attempt, facts, failed, result } = ending;
     const { key, startedAtMs, worker } = facts;
     const erasing =
       typeof key === "string" ? this.#cleaning.isErasing(queue.log, offset, key) : "no";
     if (erasing === "yes") return undefined;
     const lacksKey = key === null || erasing === "perhaps";
-    const endedAtMs = Math.floor(nowMs);
+    const endedAtMs = Math.floor(entry.nowMs);
     const failure = facts.isPostponed === true ? "postponed" : "retry";
     // Clamp the times, so that a clock correction can't make a duration negative.
     const addedAtMs = Math.min(facts.addedAtMs ?? Infinity, startedAtMs ?? Infinity, endedAtMs);
@@ -151,8 +158,12 @@ export class Events {
     text += `,"endedAtMs":${endedAtMs}`;
     if (worker !== undefined) text += `,"worker":${quoted(worker)}`;
     if (failed !== undefined) {
-      const { error } = jobErrorOf(lacksKey ? withheldError : (failed.error ?? ""));
+      const { error, errorDetails = "" } = jobErrorOf(
+        lacksKey ? withheldError : (failed.error ?? ""),
+      );
       text += `,"error":${JSON.stringify(error)}`;
+      const details = entry.format < formatFor.eventCauses ? "" : withoutStack(errorDetails);
+      if (details !== "") text += `,"errorDetails":${JSON.stringify(details)}`;
     }
     if (result !== undefined) {
       const log = quoted(this.#table.nameOf(result.log) ?? "");
@@ -161,6 +172,15 @@ export class Events {
     const job = `${queue.queue}/${offset}`;
     return { key: lacksKey ? job : (key ?? job), job, text: `${text}}` };
   }
+}
+
+/**
+ * The details of an error without its stack, and without the name `Error`, which says nothing.
+ * This rule is part of disk format 10.
+ */
+function withoutStack(details: string): string {
+  const lines = details.split("\n").filter((line) => !/^(\s*at |[^\s@]*@|Error$)/.test(line));
+  return lines.join("\n");
 }
 
 function quoted(name: string): string {

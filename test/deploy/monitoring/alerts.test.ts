@@ -31,6 +31,7 @@ const syncs = (le: string): string => `proglog_raft_log_sync_seconds_bucket{le="
 
 const lag = 'proglog_cursor_lag{log="orders",cursor="billing"}';
 const oldest = 'proglog_queue_oldest_seconds{log="mails",queue="senders"}';
+const tenantLimited = 'proglog_queue_tenant_limited{log="mails",queue="senders"}';
 const jobs = (state: string): string =>
   `proglog_queue_jobs{log="mails",queue="senders",state="${state}"}`;
 
@@ -256,6 +257,14 @@ const situations: Readonly<
   },
   "no worker takes a job": {
     differs: { [oldest]: onLeader("0+60") },
+    fires: { ProglogJobsWait: 1 },
+  },
+  "jobs wait only for their tenants' limits": {
+    differs: { [oldest]: onLeader("0+60"), [tenantLimited]: onLeader("1+0") },
+    fires: {},
+  },
+  "jobs waited for their tenants' limits, and now no worker takes them": {
+    differs: { [oldest]: onLeader("0+60"), [tenantLimited]: onLeader("1+0x60 stale") },
     fires: { ProglogJobsWait: 1 },
   },
   "a job has died": { differs: { [jobs("dead")]: onLeader("1+0") }, fires: { ProglogJobsDead: 1 } },

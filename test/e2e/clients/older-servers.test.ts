@@ -43,6 +43,9 @@ const queueSamples: Samples<QueueSettings> = {
   only: [4, "newest"],
   priorities: [6, true],
   events: [7, "events"],
+  tenantSeparator: [11, "/"],
+  tenantActiveMax: [11, 9],
+  tenantIntervalMs: [11, 9],
 };
 
 const logSamples: Samples<LogSettings> = {
@@ -140,6 +143,11 @@ const cases: readonly Case[] = [
   })),
   { since: 4, ...asking("changeJobs", { ...queue, state: "any", action: "drop" }) },
   { since: 7, field: "error", ...asking("changeJobs", { ...dead, action: "drop", error: "x" }) },
+  { since: 11, field: "keyPrefix", ...asking("listJobs", { ...dead, keyPrefix: "x" }) },
+  {
+    ...{ since: 11, field: "keyPrefix", name: "changeJobs" },
+    send: async (client) => client.queue("q").cancel({ state: "any", keyPrefix: "x" }),
+  },
   {
     since: 5,
     name: "produceAtomic",
@@ -171,7 +179,7 @@ function playOverGrpc(): void {
     const known =
       "settings" in request && now.field !== undefined
         ? { ...request, settings: { ...request.settings, [now.field]: undefined } }
-        : request;
+        : { ...request, ...("keyPrefix" in request && { keyPrefix: undefined }) };
     const answer = await call.call(this, name, known, terms);
     if (name === "checkJobOptions") return { hasEvents: level >= 7 };
     if (name !== "takeTicket") return answer;
@@ -235,9 +243,7 @@ test("every operation has its level, and declares it unless its callers do witho
   expect(operationNames.filter((name) => Number.isNaN(levelOfCall(name)))).toEqual([]);
   const declared = operationNames.filter((name) => typeof operations[name].needs === "number");
   expect(declared.filter((name) => operations[name].needs !== levelOfCall(name))).toEqual([]);
-  // `?body=` has no case, because no client sends it.
-  const bodyLevel = 10;
-  expect(Math.max(bodyLevel, ...cases.map(({ since }) => since))).toBe(ownApiVersion);
+  expect(Math.max(...cases.map(({ since }) => since))).toBe(ownApiVersion);
 });
 
 describe.each(["Client", "HttpClient", "HttpClient through a new gateway"])("%s", (way) => {

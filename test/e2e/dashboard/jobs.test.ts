@@ -75,6 +75,55 @@ test("a filter by key limits the lists and the buttons for all jobs", async () =
   await stage.shows("#jobs tbody tr:nth-child(2)", /^2\s+ann/);
 });
 
+test("one tenant's jobs are listed, retried and dropped, and fit 1280 px", async () => {
+  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  onTestFinished(async () => client.close());
+  const queue = client.log("hooks", { create: true }).queue("q", { attempts: 1 });
+  const tenants = ["acme", "acme", "globex", "initech", "umbrella"];
+  const data = "a long value ".repeat(20);
+  await queue.addBatch(tenants.map((name, at) => ({ data, key: `${name}/delivery-100${at}` })));
+  const worker = queue.work(
+    ({ key = "" }) => {
+      const cause = new Error(`getaddrinfo ENOTFOUND hooks.${key.split("/")[0]}.example`);
+      throw new TypeError("fetch failed", { cause });
+    },
+    { onError: () => {} },
+  );
+  await queue.job(4, { waitMs: 30_000 });
+  await worker.close();
+  await stage.open("queues?search=hooks");
+  await stage.press(stage.page.locator("tbody").getByLabel("Show 5 dead jobs"));
+  await stage.shows("#errors", /hooks\.umbrella\.example/);
+  await stage.shows("#jobs tbody tr", /acme\/delivery-1000/);
+  const faults = `[...document.querySelectorAll("#errors a, .job-key code")].filter((one) =>
+    one.getClientRects().length > 1 || one.getBoundingClientRect().right > innerWidth).length`;
+  expect(await stage.page.evaluate(faults)).toBe(0);
+  await expectSound();
+
+  await field("prefix").fill("acme/");
+  await stage.press(stage.button("Filter"));
+  await stage.agree("Retry all dead jobs with the key prefix acme/");
+  await stage.shows("#result", /^2 jobs will run/);
+  await queue.add(data, { key: "globex/delivery-2" });
+  await stage.press(stage.link("Waiting 3"));
+  await stage.agree("Drop all waiting jobs with the key prefix acme/");
+  await stage.shows("#result", /^Dropped 2 jobs/);
+  expect(await queue.status()).toMatchObject({ waiting: 1, dead: 3 });
+
+  await stage.press(stage.link("Settings"));
+  await stage.press(stage.button("Change the settings"));
+  await field("tenantSeparator").fill("/");
+  await field("tenantActiveMax").fill("5");
+  await expectSound();
+  await submit();
+  await stage.shows("#settings", /Tenant separator\s+\/\s+Concurrency limit per tenant\s+5/);
+  await stage.press(stage.button("Change the settings"));
+  await field("tenantSeparator").fill("");
+  await submit();
+  await stage.shows("#settings", /Tenant separator\s+off/);
+  expect(await queue.status()).toMatchObject({ tenantSeparator: null, tenantActiveMax: 0 });
+});
+
 test("schedules are created and changed, and keep what wasn't edited", async () => {
   const path = "logs/plans/schedules";
   const stored = async (name: string) =>

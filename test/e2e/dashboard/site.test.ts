@@ -96,6 +96,12 @@ test("the site has no dead links, and a reader finds pages on a desktop and a ph
     "API key": "/guide/faq.html#how-do-i-require-an-api-key",
     Swagger: "/guide/faq.html#is-there-a-swagger",
     "reset everything": "/guide/faq.html#how-do-i-reset",
+    "rate limit per customer": "/guide/tenants.html#rate-limit-per-customer",
+    "noisy neighbour": "/guide/tenants.html",
+    "how many jobs run at the same time": "/guide/workers.html#how-many-jobs",
+    "job stuck in active": "/troubleshooting.html#a-job-is-stuck-in-active",
+    "connection refused": "/troubleshooting.html#connection-refused",
+    "where is the data stored": "/guide/faq.html#where-is-the-data-stored",
     "TTL for a key": "/guide/faq.html#how-do-i-set-a-ttl",
     "copy a log to another cluster": "/guide/faq.html#how-do-i-copy",
   })) {

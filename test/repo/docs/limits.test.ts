@@ -91,6 +91,10 @@ const figures: Readonly<Record<string, readonly number[]>> = {
     after("service/queues/parking", "defaultPagesMax = ") *
       after("storage/checkpoint/job-page", "pageJobs = "),
   ],
+  "jobs that the leader": of("service/queues/queues", "aheadMax"),
+  "waiting [tenants]": [
+    after("service/queues/queues", "aheadMax: ") / after("service/queues/queues", "aheadMax / "),
+  ],
   "a job's progress": of("common/api/job-options", "progressBytesMax"),
   "the progress of": of("service/queues/progress", "bytesMax"),
   "a job's error": of("common/api/job-error", "jobErrorBytesMax"),

@@ -97,6 +97,14 @@ test("a server that would ignore `error` refuses the state that comes with it", 
   await expect(sendUnlessOlder("changeJobs", request, send)).rejects.toMatchObject(refused);
 });
 
+test.each(["dead", "any"] as const)(
+  "the state %s is unknown to servers without keyPrefix",
+  (state) => {
+    const { selection } = selectionToWire({ ...queue, state, keyPrefix: "a/" });
+    expect(selection?.state).toBe(`${state}-with-prefix`);
+  },
+);
+
 test.each(["log", null])("`events: %s` isn't sent to a server that ignores it", async (events) => {
   const send = async (): Promise<never> => ({ hasEvents: false }) as never;
   const sending = sendUnlessOlder("putQueue", { ...queue, settings: { events } }, send);

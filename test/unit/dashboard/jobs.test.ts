@@ -125,3 +125,12 @@ test("the scan of schedules reaches every log in bounded rounds, and takes turns
   expect([first.size, second.size, third.size]).toEqual([500, 600, 599]);
   expect(asked).toEqual(logs.slice(25, 50).map(({ id }) => id));
 });
+
+test("errors with the same message and different causes are different kinds", () => {
+  const causes = ["no such host", "timed out", "timed out"];
+  const errors = causes.map((cause) => `fetch failed\n--\nTypeError\ncaused by Error: ${cause}`);
+  expect(errorKinds(errors)).toEqual([
+    { text: "fetch failed, caused by Error: timed out", count: 2 },
+    { text: "fetch failed, caused by Error: no such host", count: 1 },
+  ]);
+});

@@ -180,7 +180,7 @@ test("a backup for each older command keeps all that its format can store", asyn
   const client = source.cluster.client();
   await client.createLog("events", { keys: true });
   const log = client.log("jobs", { create: true });
-  const queue = log.queue("q", { priorities: true, events: "events" });
+  const queue = log.queue("q", { priorities: true, events: "events", tenantSeparator: "/" });
   await queue.add("job");
   await queue.cancel({ offsets: [0], state: "any" });
   // The next release has this format, so today's command is an older one too.
@@ -188,6 +188,7 @@ test("a backup for each older command keeps all that its format can store", asyn
   for (let format: number = formatFor.queues; format <= formatVersionMax; format += 1) {
     const older = inFormat(format, state);
     expect(JSON.stringify(older.named).includes("hasWideKeys")).toBe(format >= formatFor.wideKeys);
+    expect(JSON.stringify(older.queues).includes("tenant")).toBe(format >= formatFor.tenants);
     const { priorities = false, events } = present(older.queues[0], "it has the queue").settings;
     expect([formatOf(older), older.outcomes.length > 0, priorities, events !== undefined]).toEqual([
       format,

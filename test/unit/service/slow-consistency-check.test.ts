@@ -14,7 +14,7 @@ test("a consistency check waits for checksums that take a minute, instead of ask
   const clock = manualClock();
   // An entry is applied every second, so each index is also a time.
   const lastIndex = (): number => clock.now() / 1000;
-  const plain = { clusterId: "c", format: 9, isAlarmed: false, isOutvoted: false, logs: {} };
+  const plain = { clusterId: "c", format: 10, isAlarmed: false, isOutvoted: false, logs: {} };
   const ask: ChecksumRoundParts["ask"] = async (members, { index = 0 }) => {
     const tables = lastIndex() >= index + 60 ? { logs: 1 } : {};
     const answer = { ...plain, appliedIndex: lastIndex(), hasPassed: false, tables };

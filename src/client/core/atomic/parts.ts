@@ -23,7 +23,7 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { inputOf, warnOfLoss } from "../options/record-input.js";
 import type { RecordInput } from "../options/record-input.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
-import { withDelay } from "../queues/delay.js";
+import { warnOfEarlyRunAt, withDelay } from "../queues/delay.js";
 import type { Delay } from "../queues/delay.js";
 import { TypedView } from "../typed/typed-log.js";
 
@@ -120,6 +120,7 @@ function checkPart<Records>(
   const unknown = Object.keys(options).find((name) => !partNames.includes(name));
   check(unknown, () => refuseUnknownOptions(options, partNames));
   warnOfUndefined(calls, "append", options, lookup.context);
+  warnOfEarlyRunAt(calls, options, lookup.context);
   check("expectedOffset", () => checkInteger("expectedOffset", expectedOffset));
   check(undefined, () => headersOfRules(options));
   const delayName = options.runAt === undefined ? "delayMs" : "runAt";

@@ -10,7 +10,12 @@ import type { JobRules } from "../../../common/api/job-options.js";
 import { delayHeaders, queueRanges } from "../../../common/api/queues.js";
 import { parseTimestamp } from "../../../common/api/time-text.js";
 import type { Clock } from "../../../common/clock.js";
+import { millisecondsHint } from "../../../common/text/duration.js";
+import type { Calls } from "../calls.js";
+import { messageIn } from "../error-context.js";
+import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
+import { warnOnce } from "../options/undefined-options.js";
 
 /** The options of an append for its records as jobs. Plain readers get them at once. */
 export interface Delay extends JobRules {
@@ -29,6 +34,10 @@ const jobNames: readonly string[] = [...delayNames, ...Object.values(ruleHeaders
 const believableFromMs = Date.UTC(2026, 0, 1);
 /** With such a clock, only a time after this is refused. It's most likely in microseconds. */
 const believableUntilMs = Date.UTC(3000, 0, 1);
+/** This is in 1973. As a number of seconds, it would be thousands of years from now. */
+const secondsBelow = 1e11;
+/** This is in 2001 as a number of seconds. A smaller number is more likely a duration. */
+const secondsFrom = 1e9;
 
 /** The headers of delayed records that were read, each with a copy from before any change. */
 const readHeaders = new WeakMap<object, Headers>();
@@ -99,7 +108,24 @@ function delayHeader(delayMs: unknown): [string, string] {
   if (typeof delayMs === "number" && delayMs >= 0 && delayMs <= maximum) {
     return [delayHeaders.delayMs, String(Math.ceil(delayMs))];
   }
-  throw invalid(`Option delayMs must be a number from 0 to ${maximum} (a year).`);
+  const isTime = delayMs instanceof Date || (typeof delayMs === "number" && delayMs > 1e12);
+  const hint = isTime ? "For a point in time, use runAt." : millisecondsHint(delayMs);
+  throw invalid(`Option delayMs must be a number from 0 to ${maximum} (a year). ${hint}`);
+}
+
+/** Warns if `runAt` seems to be in seconds, or a duration. Its job runs at once all the same. */
+export function warnOfEarlyRunAt(calls: Calls, options: unknown, context: Context): void {
+  const runAt = (options as Delay | null | undefined)?.runAt;
+  if (typeof runAt !== "number" && !(runAt instanceof Date)) return;
+  const atMs = Number(runAt);
+  // A program may pass 0 for "now", and a test's clock may start in 1970.
+  if (!(atMs > 0 && atMs < secondsBelow) || calls.parts.clock.wallNow() < secondsBelow) return;
+  const remedy =
+    atMs < secondsFrom
+      ? "To run it after a delay, use delayMs."
+      : "It takes milliseconds since 1970, so multiply Unix seconds by 1000.";
+  const problem = `Option runAt is ${new Date(atMs).toISOString()}, so the job runs at once.`;
+  warnOnce(calls, messageIn(`${problem} ${remedy}`, context), remedy);
 }
 
 function timeHeader(runAt: Date | number | string, clock: Clock): [string, string] {
@@ -109,14 +135,18 @@ function timeHeader(runAt: Date | number | string, clock: Clock): [string, strin
   const atMs = isTime ? new Date(time ?? 0).getTime() : Number.NaN;
   if (!(atMs >= 0)) {
     const forms = "a Date, milliseconds since 1970, or a string such as 2030-01-31T12:00:00Z";
-    throw invalid(`Option runAt must be ${forms}.`);
+    const hint = typeof runAt === "string" ? " A string needs seconds and a time zone." : "";
+    throw invalid(`Option runAt must be ${forms}.${hint}`);
   }
   // The cluster's clock decides, and a queue makes a job dead that is too far ahead. This check
   // only catches mistakes early. The limit is a day above a year, in case the clocks differ.
   const nowMs = clock.wallNow();
   if (atMs > (nowMs < believableFromMs ? believableUntilMs : nowMs + maximum)) {
     const now = new Date(nowMs).toISOString();
-    throw invalid(`Option runAt must be at most a year from now. This machine's time is ${now}.`);
+    const unit = atMs > believableUntilMs ? " A number must be in milliseconds since 1970." : "";
+    throw invalid(
+      `Option runAt must be at most a year from now. This machine's time is ${now}.${unit}`,
+    );
   }
   return [delayHeaders.runAt, new Date(atMs).toISOString()];
 }

@@ -86,7 +86,11 @@ function causesOf(thrown: unknown): unknown[] {
 
 function messageOf(thrown: unknown): string {
   const message = fieldOf(thrown, "message") ?? thrown;
-  return typeof message === "string" ? message : formatValue(thrown);
+  if (typeof message === "string") return message;
+  const text = formatValue(thrown);
+  const status = fieldOf(thrown, "status");
+  // A `Response` of `fetch` has no fields of its own.
+  return text === "{}" && typeof status === "number" ? `HTTP ${status}` : text;
 }
 
 /** The name and the code, such as `Error [ECONNREFUSED]`; empty if it has neither. */

@@ -55,7 +55,7 @@ export class RetryAfter extends Error {
 
   /** @param delayMs At most a year; a negative number means now. @throws ProglogError */
   constructor(delayMs: number, options?: { readonly cause?: unknown }) {
-    super("The handler has asked for a later attempt.", options);
+    super("The handler has asked for a later attempt.", causeIn(options));
     if (!Number.isFinite(delayMs) || delayMs > queueRanges.delayMs.maximum) {
       throw invalid(
         `RetryAfter needs a delay in milliseconds, up to a year, not ${formatValue(delayMs)}.`,
@@ -75,6 +75,21 @@ export class GiveUp extends Error {
   static {
     shareClass(this, "GiveUp");
   }
+
+  constructor(message?: string, options?: { readonly cause?: unknown }) {
+    // JavaScript may pass an error or another object, which `Error` would reduce to a string.
+    const given: unknown = message;
+    const isObject = typeof given === "object" && given !== null;
+    const isPlain = isObject && given.toString === Object.prototype.toString;
+    const cause = given instanceof Error ? { cause: given } : undefined;
+    super(isPlain ? formatValue(given) : message, causeIn(options) ?? cause);
+  }
+}
+
+/** A program may pass the reason itself instead of `{ cause }`. `Error` would drop it. */
+function causeIn(options: unknown): { readonly cause?: unknown } | undefined {
+  if (options instanceof Error || typeof options === "string") return { cause: options };
+  return options as { readonly cause?: unknown } | undefined;
 }
 
 /** @param why A further sentence. */

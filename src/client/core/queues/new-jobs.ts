@@ -11,7 +11,7 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import type { RecordInput } from "../options/record-input.js";
 import { checkRecord } from "../options/record-input.js";
 import type { Delay } from "./delay.js";
-import { withDelay } from "./delay.js";
+import { warnOfEarlyRunAt, withDelay } from "./delay.js";
 import type { JobAppendOptions, JobLog } from "./job-log.js";
 
 const callNames = ["after", "idempotencyKey", "w", "timeoutMs", "signal"] as const;
@@ -65,6 +65,7 @@ export function checkJob(log: JobLog, data: unknown, options: AddOptions): Check
   const value = encoded instanceof Uint8Array ? Uint8Array.from(encoded) : encoded;
   const plain = { value, key, headers: checkRecord({ value, key, headers: options.headers }) };
   const [record = plain] = withDelay([plain], options, log.lookup.calls.parts.clock);
+  warnOfEarlyRunAt(log.lookup.calls, options, log.lookup.context);
   const other = unique !== false || hasRules(options) ? "options" : "queue";
   const needs = priority === "normal" ? other : "priorities";
   return { record, id: unique === false ? undefined : key, unique, needs };

@@ -9,6 +9,7 @@ import {
   queueSettings,
 } from "../../../common/api/queue-settings.js";
 import { checkErrorText } from "../../../common/api/queues.js";
+import { formatValue } from "../../../common/format-value.js";
 import type { CallOptions } from "../calls.js";
 import { invalid } from "../errors.js";
 import { checkInteger } from "../options/append-options.js";
@@ -37,9 +38,9 @@ export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
 }
 
 /**
- * Selects the jobs with these offsets, this key and this start of a key. By default, all jobs are selected. A call that
- * changes jobs throws if you pass `undefined` as the filter or as one of its fields. Otherwise, a
- * missing `user.id` in `cancel({ key: user.id })` would cancel every job.
+ * Selects the jobs with these offsets, this key and this key prefix. By default, all jobs are
+ * selected. A call that changes jobs throws if you pass `undefined` as the filter or as one of its
+ * fields. Otherwise, a missing `user.id` in `cancel({ key: user.id })` would cancel every job.
  */
 export interface JobFilter
   extends CallOptions, Pick<JobSelection, "offsets" | "key" | "keyPrefix"> {}
@@ -88,6 +89,25 @@ export function selectionOf(
   const checked = (text: string | undefined): string | undefined =>
     text === undefined ? undefined : checkKey(text);
   return { offsets, key: checked(key), keyPrefix: checked(keyPrefix), error };
+}
+
+/**
+ * Returns the offset or the key that names one job.
+ *
+ * @param call The method's name, for the error.
+ * @throws ProglogError `invalid-request`
+ */
+export function offsetOrKeyOf(which: unknown, call: string): number | string {
+  if (Number.isSafeInteger(which) && Number(which) >= 0) return Number(which);
+  const given = Object(which) as { readonly key: string };
+  // A job, and the result of `add()`, have an offset.
+  const hasOffset = "offset" in given;
+  if ("key" in given && !hasOffset) {
+    refuseUnknownOptions(given, ["key"]);
+    return checkKey(given.key);
+  }
+  const wrong = hasOffset ? "an object with an offset" : formatValue(which);
+  throw invalid(`${call}() takes a job's offset, such as 7, or { key }, not ${wrong}.`);
 }
 
 /** The options of `queue()` reach no node if the queue exists, so the client checks them. */

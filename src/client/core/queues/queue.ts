@@ -27,9 +27,7 @@ import { checkInteger } from "../options/append-options.js";
 import type { CallOptions, Calls } from "../calls.js";
 import { restoreMsMin } from "../consumers/bookmark.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
-import { checkKey } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
-import { checkOffset } from "../options/read-options.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { Deadline } from "../retries.js";
 import type { JobLog, PlainRecord } from "./job-log.js";
@@ -37,7 +35,13 @@ import type { Job, RunningJob } from "./job.js";
 import { waitForJob } from "./job-wait.js";
 import { checkJob, checkJobs, inJob } from "./new-jobs.js";
 import type { AddOptions, CheckedJob, NewJob } from "./new-jobs.js";
-import { checkSettings, filterNames, filterOf, selectionOf } from "./queue-checks.js";
+import {
+  checkSettings,
+  filterNames,
+  filterOf,
+  offsetOrKeyOf,
+  selectionOf,
+} from "./queue-checks.js";
 import type { DeadFilter, JobFilter, QueueOptions, Settings } from "./queue-checks.js";
 import { checkSameJob, Results } from "./results.js";
 import { processOf, report, Worker } from "./worker.js";
@@ -459,14 +463,12 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     which: number | { readonly key: string },
     options: JobOptions = {},
   ): Promise<Status | undefined> {
-    if (typeof which === "object") refuseUnknownOptions(which, ["key"]);
-    else checkOffset(which);
-    const name = typeof which === "object" ? checkKey(which.key) : which;
+    const name = offsetOrKeyOf(which, "job");
     const { calls } = this.#log;
     const find = async (limits: Deadline): Promise<JobStatus | undefined> => {
       const { waitMs = 0 } = options;
       if (typeof waitMs !== "number" || !(waitMs >= 0)) {
-        throw invalid("Option waitMs must be a non-negative number.");
+        throw invalid("Option waitMs must be a non-negative number of milliseconds.");
       }
       const place = await this.#findOrCreate(limits);
       const wait = async (offset: number): Promise<JobStatus> =>
@@ -513,7 +515,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       throw invalid("result() needs a results log. Pass the results option to queue().");
     refuseUnknownOptions(options, ["waitMs", "signal", "timeoutMs"]);
     const { waitMs: _, ...limits } = options;
-    if (typeof which !== "object") checkOffset(which);
+    offsetOrKeyOf(which, "result");
     await results.prepareCaller(limits);
     const offset = typeof which === "object" ? (await this.job(which, limits))?.offset : which;
     if (offset === undefined) return undefined;
@@ -540,16 +542,26 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   }
 
   /**
-   * Returns the events of the job at an offset, oldest first: one for each attempt that has ended.
+   * Returns the events of the job at an offset, or of a key's newest job, oldest first: one for each
+   * attempt that has ended. A key without a job has no events.
    *
    * @throws ProglogError `invalid-request` without the setting `events`; `offset-out-of-range`;
-   *   `unknown-log` if the log of events is deleted.
+   *   `keys-not-kept`; `unknown-log` if the log of events is deleted.
    */
-  async history(offset: number, options: CallOptions = {}): Promise<JobEvent[]> {
-    checkOffset(offset);
+  async history(
+    which: number | { readonly key: string },
+    options: CallOptions = {},
+  ): Promise<JobEvent[]> {
+    const name = offsetOrKeyOf(which, "history");
     const { calls } = this.#log;
     const list = async (limits: Deadline): Promise<JobEvent[]> => {
-      const job = { ...(await this.#findOrCreate(limits)), offset };
+      const place = await this.#findOrCreate(limits);
+      const offset =
+        typeof name === "number"
+          ? name
+          : (await calls.ask("findKeyedJob", { ...place, key: name }, limits)).jobs[0]?.offset;
+      if (offset === undefined) return [];
+      const job = { ...place, offset };
       const all: JobEvent[] = [];
       let from: number | undefined;
       do {
@@ -561,7 +573,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       const detail = "The search for the job's events timed out. Use a longer timeoutMs.";
       throw new ProglogError("unavailable", detail, { outcome: null });
     };
-    return this.#log.run(options, [], list, this.#ofJob(offset));
+    return this.#log.run(options, [], list, this.#ofJob(name));
   }
 
   /** Lists the finished jobs that the log still has, the highest offset first. */

@@ -211,7 +211,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     refuseUnknownOptions(options, ["graceMs"]);
     const { graceMs = times.graceMs } = options;
     if (typeof graceMs !== "number" || !(graceMs >= 0)) {
-      throw invalid("Option graceMs must be a non-negative number.");
+      throw invalid("Option graceMs must be a non-negative number of milliseconds.");
     }
     if (this.#state === "working") this.#state = "closing";
     const stop = (): void => this.#joined?.attempts.stopAll(closingReason());

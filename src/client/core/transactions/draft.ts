@@ -24,6 +24,7 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { warnOfLoss } from "../options/record-input.js";
 import type { RecordInput } from "../options/record-input.js";
 import { warnOnce } from "../options/undefined-options.js";
+import { warnOfEarlyRunAt } from "../queues/delay.js";
 import type { Delay } from "../queues/delay.js";
 import type { JobProducerParts } from "../queues/job-producer.js";
 import { checkJob } from "../queues/new-jobs.js";
@@ -187,6 +188,7 @@ export class Draft<Records> {
   #write(lookup: LogLookup, record: RecordInput, delay: Delay): void {
     const { piece } = this.#wire.encode([record], delay);
     warnOfLoss(lookup, record.value);
+    warnOfEarlyRunAt(lookup.calls, delay, lookup.context);
     const part = this.#partFor(lookup);
     const nth = part.pieces.push(piece) - 1;
     part.hasJobOptions ||= hasRules(delay);

@@ -26,7 +26,7 @@ import { noOptions, refuseUnknownOptions } from "../../core/options/known-option
 import { inputOf, warnOfLoss } from "../../core/options/record-input.js";
 import { warnOfStrayWrite } from "../../core/transactions/stray-writes.js";
 import { warnOfUndefined } from "../../core/options/undefined-options.js";
-import { withDelay } from "../../core/queues/delay.js";
+import { warnOfEarlyRunAt, withDelay } from "../../core/queues/delay.js";
 import { SharedBuffer } from "../../core/shared-buffer.js";
 import type { KeysCheck } from "../keys-check.js";
 import type { OwnLimits, ResolvedOptions } from "../options.js";
@@ -287,6 +287,7 @@ export class Producer implements AsyncDisposable {
     toResult: (receipt: BatchReceipt) => Result,
   ): Promise<Result> {
     warnOfUndefined(this.#calls, "append", options, this.#parts.log.context);
+    warnOfEarlyRunAt(this.#calls, options, this.#parts.log.context);
     warnOfStrayWrite(this.#calls, "append", this.#parts.log.context);
     const { after } = Object(options) as AppendOptions;
     if (after === undefined) return this.#send(contents(), options, toResult);

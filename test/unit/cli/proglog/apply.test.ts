@@ -159,3 +159,18 @@ test("a mistake in the file is a usage error", async () => {
   }
   expect((await run("apply missing.yaml")).complaints.join()).toContain("doesn't exist");
 });
+
+test("the settings for tenants are applied, described and pruned", async () => {
+  const [source, empty] = [await start(), await start()];
+  const fileOf = (q: object) => JSON.stringify({ logs: { jobs: { queues: { q } } } });
+  const settings = { tenantSeparator: ": ", tenantActiveMax: 5, tenantIntervalMs: 2000 };
+  const applied = await source.run("apply -", fileOf({ ...settings, tenantIntervalMs: "2s" }));
+  expect(applied).toMatchObject({ code: 0 });
+  const { printed } = await source.run("describe");
+  expect(printed).toMatch(/tenantIntervalMs: "?2s/);
+  await empty.run("apply -", printed);
+  const queue = empty.client.log("jobs").queue("q");
+  expect(await queue.status()).toMatchObject(settings);
+  expect(await empty.run("apply - --prune", fileOf({}))).toMatchObject({ code: 0 });
+  expect(await queue.status()).toMatchObject({ tenantSeparator: null, tenantActiveMax: 0 });
+});

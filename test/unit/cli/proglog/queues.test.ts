@@ -300,3 +300,50 @@ test("jobs get ids and priorities, and show their progress and their end", async
   expect((await run("produce x y --key k --unique q")).complaints.join()).toContain("one value");
   expect(await json("queues set q --no-priorities")).toMatchObject({ priorities: false });
 });
+
+test("the settings for tenants are set, shown and cleared", async () => {
+  const flags = "--tenant-separator / --tenant-active-max 5 --tenant-interval 200ms";
+  const wanted = { tenantSeparator: "/", tenantActiveMax: 5, tenantIntervalMs: 200 };
+  expect(await json(`queues set q ${flags}`)).toMatchObject(wanted);
+  expect((await run("queues show q")).printed).toMatch(
+    /^tenant-separator +\/\ntenant-active-max +5\ntenant-interval +200ms$/m,
+  );
+  const off = "--no-tenant-separator --tenant-active-max 0 --tenant-interval 0";
+  expect(await json(`queues set q ${off}`)).toMatchObject({ tenantSeparator: null });
+});
+
+test("--key-prefix lists, retries and drops one tenant's jobs", async () => {
+  const queue = cluster.client().queue("q");
+  await queue.addBatch(["a/1", "a/2", "ab/1", "b/1"].map((key) => ({ data: "job", key })));
+  const worker = queue.work(async () => Promise.reject(new GiveUp("no")), { onError: () => {} });
+  await cluster.until(async () => (await queue.status()).dead === 4);
+  await worker.close();
+  const listed = (await run("queues dead q --key-prefix a/")).printed;
+  expect(listed.match(/\w+\/\d/g)).toEqual(["a/1", "a/2"]);
+  expect((await run("queues drop q --key-prefix=")).code).toBe(exitCodes.usage);
+  await json("queues retry q --key-prefix a/");
+  await json("queues drop q --state any --key-prefix b/");
+  expect(await queue.status()).toMatchObject({ waiting: 2, dead: 1 });
+});
+
+test("--explain says that jobs wait only for their tenant's limit", async () => {
+  await run("queues set q --tenant-separator / --tenant-interval 1m");
+  const queue = cluster.client().queue("q");
+  await queue.addBatch([1, 2, 3, 4, 5].map((nth) => ({ data: "job", key: `a/${nth}` })));
+  queue.work(() => undefined);
+  await cluster.clock.sleep(150_000);
+  const { printed } = await run("status --explain");
+  expect(printed).toMatch(/queue-limited.*tenantIntervalMs/s);
+  expect(printed).not.toContain("jobs-wait");
+});
+
+test("a job's history shows the cause of an error", async () => {
+  await run("logs create events --keys");
+  await run("queues set q --events events --attempts 1");
+  const queue = cluster.client().queue("q");
+  const error = new TypeError("fetch failed", { cause: new Error("no such host") });
+  queue.work(async () => Promise.reject(error), { onError: () => {} });
+  await queue.job((await queue.add("job")).offset, { waitMs: 9000 });
+  const { printed } = await run("queues history q 0");
+  expect(printed).toContain("fetch failed, caused by Error: no such host");
+});
