@@ -274,7 +274,7 @@ export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
   const given = present(wire.selection, "selection");
   const { offsets, key, keyPrefix, hasFailed, error } = given;
   if (given.state.endsWith(withPrefix) !== (keyPrefix !== undefined)) {
-    const detail = `The field "key_prefix" needs a state that ends with ${withPrefix}, and vice versa.`;
+    const detail = `The field "key_prefix" and a state ending in ${withPrefix} need each other.`;
     throw new ProglogError("invalid-request", detail);
   }
   const state = keyPrefix === undefined ? given.state : given.state.slice(0, -withPrefix.length);

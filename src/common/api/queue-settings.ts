@@ -49,8 +49,8 @@ export interface QueueSettings {
    */
   readonly events?: string | null;
   /**
-   * A job's key up to this string, such as `/`, names its tenant. The tenant with the fewest running
-   * jobs starts the next one. Default null, which is off.
+   * A job's key up to this string, such as `/`, names its tenant. The tenant with the fewest
+   * running jobs starts the next one. Default null, which is off.
    */
   readonly tenantSeparator?: string | null;
   /**
@@ -59,8 +59,8 @@ export interface QueueSettings {
    */
   readonly tenantActiveMax?: number;
   /**
-   * The minimum time between two starts of one tenant. Needs `tenantSeparator`. Default 0, at most a
-   * minute.
+   * The minimum time between two starts of one tenant. Needs `tenantSeparator`. Default 0, at most
+   * a minute.
    */
   readonly tenantIntervalMs?: number;
 }

@@ -466,14 +466,14 @@ test("a leader counts a format as needed as soon as it proposes an entry of it",
   await cluster(1);
   const replica = net.replica("n1");
   const raising = replica.formats.raise();
-  expect([replica.formats.applied, replica.formats.needed]).toEqual([1, 9]);
+  expect([replica.formats.applied, replica.formats.needed]).toEqual([1, 10]);
   await raising;
 });
 
 test("a leader raises the format as far as all members know it", async () => {
   await cluster(3);
   const replica = net.replica("n1");
-  for (const format of [3, 4, 5, 6, 7, 8, 9]) {
+  for (const format of [3, 4, 5, 6, 7, 8, 9, 10]) {
     for (const member of net.members) replica.hearAddress({ ...member, format });
     await replica.formats.raise();
     expect(replica.formats.applied).toBe(format);

@@ -23,7 +23,8 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { inputOf, warnOfLoss } from "../options/record-input.js";
 import type { RecordInput } from "../options/record-input.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
-import { warnOfEarlyRunAt, withDelay } from "../queues/delay.js";
+import { withDelay } from "../queues/delay.js";
+import { warnOfEarlyRunAt } from "../queues/early-run-at.js";
 import type { Delay } from "../queues/delay.js";
 import { TypedView } from "../typed/typed-log.js";
 

@@ -11,11 +11,7 @@ import { delayHeaders, queueRanges } from "../../../common/api/queues.js";
 import { parseTimestamp } from "../../../common/api/time-text.js";
 import type { Clock } from "../../../common/clock.js";
 import { millisecondsHint } from "../../../common/text/duration.js";
-import type { Calls } from "../calls.js";
-import { messageIn } from "../error-context.js";
-import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
-import { warnOnce } from "../options/undefined-options.js";
 
 /** The options of an append for its records as jobs. Plain readers get them at once. */
 export interface Delay extends JobRules {
@@ -34,10 +30,6 @@ const jobNames: readonly string[] = [...delayNames, ...Object.values(ruleHeaders
 const believableFromMs = Date.UTC(2026, 0, 1);
 /** With such a clock, only a time after this is refused. It's most likely in microseconds. */
 const believableUntilMs = Date.UTC(3000, 0, 1);
-/** This is in 1973. As a number of seconds, it would be thousands of years from now. */
-const secondsBelow = 1e11;
-/** This is in 2001 as a number of seconds. A smaller number is more likely a duration. */
-const secondsFrom = 1e9;
 
 /** The headers of delayed records that were read, each with a copy from before any change. */
 const readHeaders = new WeakMap<object, Headers>();
@@ -111,21 +103,6 @@ function delayHeader(delayMs: unknown): [string, string] {
   const isTime = delayMs instanceof Date || (typeof delayMs === "number" && delayMs > 1e12);
   const hint = isTime ? "For a point in time, use runAt." : millisecondsHint(delayMs);
   throw invalid(`Option delayMs must be a number from 0 to ${maximum} (a year). ${hint}`);
-}
-
-/** Warns if `runAt` seems to be in seconds, or a duration. Its job runs at once all the same. */
-export function warnOfEarlyRunAt(calls: Calls, options: unknown, context: Context): void {
-  const runAt = (options as Delay | null | undefined)?.runAt;
-  if (typeof runAt !== "number" && !(runAt instanceof Date)) return;
-  const atMs = Number(runAt);
-  // A program may pass 0 for "now", and a test's clock may start in 1970.
-  if (!(atMs > 0 && atMs < secondsBelow) || calls.parts.clock.wallNow() < secondsBelow) return;
-  const remedy =
-    atMs < secondsFrom
-      ? "To run it after a delay, use delayMs."
-      : "It takes milliseconds since 1970, so multiply Unix seconds by 1000.";
-  const problem = `Option runAt is ${new Date(atMs).toISOString()}, so the job runs at once.`;
-  warnOnce(calls, messageIn(`${problem} ${remedy}`, context), remedy);
 }
 
 function timeHeader(runAt: Date | number | string, clock: Clock): [string, string] {

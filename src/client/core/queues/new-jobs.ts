@@ -11,7 +11,8 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import type { RecordInput } from "../options/record-input.js";
 import { checkRecord } from "../options/record-input.js";
 import type { Delay } from "./delay.js";
-import { warnOfEarlyRunAt, withDelay } from "./delay.js";
+import { withDelay } from "./delay.js";
+import { warnOfEarlyRunAt } from "./early-run-at.js";
 import type { JobAppendOptions, JobLog } from "./job-log.js";
 
 const callNames = ["after", "idempotencyKey", "w", "timeoutMs", "signal"] as const;

@@ -542,8 +542,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   }
 
   /**
-   * Returns the events of the job at an offset, or of a key's newest job, oldest first: one for each
-   * attempt that has ended. A key without a job has no events.
+   * Returns the events of the job at an offset, or of a key's newest job, oldest first: one for
+   * each attempt that has ended. A key without a job has no events.
    *
    * @throws ProglogError `invalid-request` without the setting `events`; `offset-out-of-range`;
    *   `keys-not-kept`; `unknown-log` if the log of events is deleted.

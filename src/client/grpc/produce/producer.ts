@@ -26,7 +26,8 @@ import { noOptions, refuseUnknownOptions } from "../../core/options/known-option
 import { inputOf, warnOfLoss } from "../../core/options/record-input.js";
 import { warnOfStrayWrite } from "../../core/transactions/stray-writes.js";
 import { warnOfUndefined } from "../../core/options/undefined-options.js";
-import { warnOfEarlyRunAt, withDelay } from "../../core/queues/delay.js";
+import { withDelay } from "../../core/queues/delay.js";
+import { warnOfEarlyRunAt } from "../../core/queues/early-run-at.js";
 import { SharedBuffer } from "../../core/shared-buffer.js";
 import type { KeysCheck } from "../keys-check.js";
 import type { OwnLimits, ResolvedOptions } from "../options.js";

@@ -23,6 +23,6 @@ test("the help of a queue's action has only the flags that it takes", async () =
       .split("Global options")[0]
       ?.match(/(?<=^ +--)[a-z-]+/gm),
   );
-  expect(retry).toEqual(["log", "offset", "key", "error", "all", "delayed", "json"]);
+  expect(retry).toEqual(["log", "offset", "key", "key-prefix", "error", "all", "delayed", "json"]);
   expect(all).toEqual(expect.arrayContaining(["lease", "offset", "limit"]));
 });

@@ -332,7 +332,7 @@ test("--explain says that jobs wait only for their tenant's limit", async () => 
   await queue.addBatch([1, 2, 3, 4, 5].map((nth) => ({ data: "job", key: `a/${nth}` })));
   queue.work(() => undefined);
   await cluster.clock.sleep(150_000);
-  const { printed } = await run("status --explain");
+  const { printed } = await run("status --explain --json");
   expect(printed).toMatch(/queue-limited.*tenantIntervalMs/s);
   expect(printed).not.toContain("jobs-wait");
 });
