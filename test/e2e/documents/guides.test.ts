@@ -3,6 +3,8 @@
  * options, and print what their pages show when they run one after the other on one cluster. Only
  * addresses and directories are replaced. The types come from dist, so this needs a full build.
  */
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { format } from "node:util";
@@ -85,6 +87,8 @@ describe("on one cluster", () => {
       ...(text.includes('"proglog/http"') ? http : proglog),
       z,
       sleep,
+      once,
+      createServer,
       console: { log, error: log },
       // A program that waits for a signal gets it at once.
       process: { once: (_signal: string, listener: () => void) => listener() },
