@@ -6,6 +6,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 
 import type { LogDescription } from "../../common/api/log-description.js";
+import { slipIn } from "../../common/api/rule-slips.js";
 import type {
   ListedSchedule,
   Schedule,
