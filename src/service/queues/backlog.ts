@@ -91,7 +91,7 @@ export class Backlog {
     for (const priorityClass of this.#classes) priorityClass.close();
   }
 
-  /** Rebuilds the priority classes from the settings `order`, `priorities` and `tenantSeparator`. */
+  /** Rebuilds the priority classes from `order`, `priorities` and `tenantSeparator`. */
   reorder(leases: readonly Lease[]): void {
     const { priorities = false } = this.#parts.queue.settings;
     this.#closeClasses();

@@ -1,6 +1,7 @@
 /**
  * Caches the fields of records that queues need to choose the next job: key, tenant, priority and
- * delay. All queues of the node share the cache, so a thousand queues on one log read its backlog once.
+ * delay. All queues of the node share the cache, so a thousand queues on one log read its backlog
+ * once.
  *
  * Invariant: the cache has a limit for the whole node. A block may vanish between two turns of the
  * event loop, so nobody keeps one.
@@ -88,7 +89,7 @@ export class JobIndex {
     this.#replica = replica;
   }
 
-  /** Gives all blocks of a log the tenants for a separator, until the returned function is called. */
+  /** Gives all blocks of a log the tenants for a separator, until the result is called. */
   trackTenants(log: number, separator: string): () => void {
     const counts = this.#separators.get(log) ?? new Map<string, number>();
     this.#separators.set(log, counts.set(separator, (counts.get(separator) ?? 0) + 1));

@@ -7,19 +7,23 @@
  *
  * Invariant: while the queue has `tenantActiveMax`, no job starts unless the tenant of every
  * running job is known.
+ * Tested in `test/unit/service/queues/tenants.test.ts`: "tenantActiveMax holds across workers,
+ * priorities and elections".
  */
-import type { Timer } from "../../common/clock.js";
+import type { Clock, Timer } from "../../common/clock.js";
 import { Heap } from "../heap.js";
 import { noKey } from "./job-keys.js";
 import { changeJobsMax } from "./parking.js";
-import type { PriorityClassParts } from "./priority-class.js";
+import type { ParkingParts } from "./parking.js";
+import type { Tasks } from "./tasks.js";
 import type { TenantId } from "./tenant-ids.js";
 import { tenantOf } from "./tenant-ids.js";
 
-export interface TenantLoadsParts extends Pick<
-  PriorityClassParts,
-  "queue" | "reader" | "clock" | "tasks" | "onChange"
-> {
+export interface TenantLoadsParts extends Pick<ParkingParts, "queue" | "reader"> {
+  readonly clock: Clock;
+  readonly tasks: Tasks;
+  /** Called when jobs may have become ready. */
+  readonly onChange: () => void;
   readonly separator: string;
   /** An earlier leader may have started any tenant's job until then, by the monotonic clock. */
   readonly inheritedMs: number;
