@@ -23,6 +23,8 @@ export interface Turn {
 const allowance = 1 / 8;
 /** Neither savings nor debts exceed the time of this many single commits. */
 const commitsMax = 16;
+/** Guests that lengthen a race by this share get all the blame for its loss, and others a part. */
+const decisive = 1 / 4;
 /** The weight of the earlier turns in the averages. */
 const decay = 7 / 8;
 
@@ -57,8 +59,8 @@ export class SharingBudget {
     if (isCommitted) this.#plainMs = ownMs;
     // Until it's measured, assume that a single commit would have succeeded at once.
     const commitMs = alone.ms > 0 ? alone.ms / Math.max(alone.commits, 1 / 2) : ownMs;
-    // Guests are to blame for a conflict only as far as they have lengthened the race.
-    const blame = guestsMs > 0 ? guestsMs / (guestsMs + Math.min(ownMs, this.#plainMs)) : 0;
+    const raceMs = Math.min(ownMs, this.#plainMs);
+    const blame = guestsMs > 0 ? Math.min(1, guestsMs / (decisive * raceMs)) : 0;
     const gainMs = isCommitted ? (1 + joinedCount) * commitMs - ms : -guestsMs - blame * ownMs;
     const wastedCount = invitedCount - joinedCount;
     this.#savedMs += isAlone ? allowance * ms : gainMs - wastedCount * commitMs;

@@ -36,7 +36,7 @@ test.each([
 ])("if %s, few turns try to share, but some still do", (_, shared) => {
   const count = countOf(play(new SharingBudget(), 1000, () => shared));
   expect(count).toBeGreaterThan(20);
-  expect(count).toBeLessThan(80);
+  expect(count).toBeLessThan(70);
 });
 
 test("large groups that win every third time always share", () => {
@@ -47,7 +47,7 @@ test("large groups that win every third time always share", () => {
 test("old savings don't keep a key sharing in vain", () => {
   const budget = new SharingBudget();
   play(budget, 1000, () => wins);
-  expect(play(budget, 20, () => loses).indexOf(false)).toBe(11);
+  expect(play(budget, 20, () => loses).indexOf(false)).toBe(9);
 });
 
 test("on a long link, guests aren't blamed for races that a single commit would lose too", () => {
@@ -55,7 +55,7 @@ test("on a long link, guests aren't blamed for races that a single commit would 
   for (const { isCommitted, ...counts } of [wins, ...Array<Shared>(100).fill(loses)]) {
     const turn = budget.beginTurn(0);
     expect(turn.mayShare).toBe(true);
-    budget.endTurn(Object.assign(turn, counts, { guestsMs: 2 }), 162, isCommitted);
+    budget.endTurn(Object.assign(turn, counts, { guestsMs: 1 }), 162, isCommitted);
   }
 });
 
