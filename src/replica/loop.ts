@@ -154,7 +154,10 @@ export class ReplicaLoop {
     this.copies = new ReplicationWaits(parts.clock, parts.options.copyWaitsMax, () =>
       memberDisksOf(this.raft.status()),
     );
-    this.lag = new Lag(parts.clock, () => this.applier.machine.appliedIndex);
+    this.lag = new Lag(parts.clock, () => this.applier.machine.appliedIndex, {
+      hasLeader: () => this.raft.leaderId !== null,
+      electionMs: parts.options.electionTicks * parts.options.tickMs,
+    });
     this.leadWatch = new LeaderHealth(parts);
     this.reads = new Reads(parts.random);
     this.changes = new Changes(parts.clock);

@@ -254,16 +254,6 @@ export class Replica {
     return this.#loop.applier.machine.appliedIndex;
   }
 
-  /**
-   * True if this node has no state yet, and is taking long to get it: usually a new member that
-   * copies a large snapshot. Calls then shouldn't wait for it. A short copy is waited for.
-   */
-  get isCopying(): boolean {
-    if (this.appliedIndex > 0 || this.#loop.raft.leaderId === null) return false;
-    const { electionTicks, tickMs } = this.#parts.options;
-    return this.lag.waitMs > electionTicks * tickMs;
-  }
-
   get term(): number {
     return this.#loop.raft.term;
   }
@@ -440,7 +430,7 @@ export class Replica {
    */
   confirm(): Promise<void> {
     if (this.#loop.isStopped) return Promise.reject(cannotConfirm());
-    if (this.isCopying) return Promise.reject(stillCopying());
+    if (this.lag.isCopying) return Promise.reject(stillCopying());
     return this.#loop.reads.wait(() => {
       this.#parts.clock.defer(() => {
         const readId = this.#loop.reads.take();

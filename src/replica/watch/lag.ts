@@ -8,8 +8,14 @@
 import type { Clock } from "../../common/clock.js";
 import type { Message } from "../../raft/index.js";
 
+interface Leadership {
+  readonly hasLeader: () => boolean;
+  readonly electionMs: number;
+}
+
 export class Lag {
   readonly #clock: Clock;
+  readonly #leadership: Leadership;
   readonly #appliedIndex: () => number;
   /** The highest index that a leader has reported as committed. */
   #committedIndex = 0;
@@ -21,7 +27,8 @@ export class Lag {
   /** Every commit that this node had heard of by this time has since been applied. */
   #levelMs = -Infinity;
 
-  constructor(clock: Clock, appliedIndex: () => number) {
+  constructor(clock: Clock, appliedIndex: () => number, leadership: Leadership) {
+    this.#leadership = leadership;
     this.#clock = clock;
     this.#appliedIndex = appliedIndex;
   }
@@ -52,6 +59,15 @@ export class Lag {
   get waitMs(): number {
     this.#look();
     return this.#mark === undefined ? 0 : this.#clock.now() - this.#mark.atMs;
+  }
+
+  /**
+   * True if this node has no state yet, and is taking long to get it: usually a new member that
+   * copies a large snapshot. Calls then shouldn't wait for it. A short copy is waited for.
+   */
+  get isCopying(): boolean {
+    const { hasLeader, electionMs } = this.#leadership;
+    return this.#appliedIndex() === 0 && hasLeader() && this.waitMs > electionMs;
   }
 
   /** Infinity until this node has caught up for the first time. */

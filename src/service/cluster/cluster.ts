@@ -210,7 +210,9 @@ export class Cluster implements ClusterService, ClusterChanges {
     const { entriesLeft: behind, isDone: isCaughtUp, obstacle } = catchUp;
     const leader = leaderId === null ? "the leader is not known" : "known";
     const isTold = isCaughtUp || (leaderId !== null && behind > 0);
-    const known = replica.isCopying ? "copying the cluster's records" : `${behind} entries behind`;
+    const known = replica.lag.isCopying
+      ? "copying the cluster's records"
+      : `${behind} entries behind`;
     const lag = isTold ? known : "not known to have caught up";
     const checks = [
       { name: "cluster", ok: clusterId() !== null, detail: clusterId() ?? "not joined yet" },

@@ -149,7 +149,7 @@ export class Explainer {
         .building()
         .map(({ log, lag }) => ({ lag, log: replica.state.logTable.nameOf(log) ?? "" })),
       obstacle,
-      isCopying: replica.isCopying,
+      isCopying: replica.lag.isCopying,
       catchUpCount: isDone ? 0 : entriesLeft,
       clockOffMs: clock.wallNow() - replica.nowMs(),
       timestampsAheadMs: replica.timestampsAheadMs,

@@ -190,7 +190,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   /** A node without any state asks the leader, because it needs the log's id to relay an append. */
   async #describeCurrent(name: string): Promise<LogDescription | undefined> {
     const { replica, peers } = this.#parts;
-    const leader = replica.isCopying ? leaderHint(replica) : undefined;
+    const leader = replica.lag.isCopying ? leaderHint(replica) : undefined;
     if (leader !== undefined) {
       const request = { log: name, confirm: true } as const;
       return peers.call(leader.rpcAddr, "findLog", request, { isForwarded: true });

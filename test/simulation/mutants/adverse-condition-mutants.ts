@@ -7,9 +7,9 @@ export const adverseConditionMutants: readonly Mutant[] = [
     rule: "R-L9",
     why: "behind many jobs of one key, no job of another key starts",
     file: "src/service/queues/priority-class.ts",
-    find: "if (this.#fillGap()) continue;",
+    find: "this.tenants?.prepare() === true)) continue;",
     replace:
-      "if (this.#fillGap()) continue;\n" +
+      "this.tenants?.prepare() === true)) continue;\n" +
       "if (this.#parts.room.jobs < 0 && !this.lines.first && this.lines.isHeld) return undefined;",
     also: [
       {

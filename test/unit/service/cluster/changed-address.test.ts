@@ -45,6 +45,7 @@ test("dials a rejoining node at its configured address, even if it was heard els
     self,
     clock: systemClock,
     clusterId: () => "c1",
+    recoveredFrom: () => undefined,
     explaining: {},
     peers: { identify: async () => Promise.resolve({ clusterId: "c1", member }) },
   };
@@ -69,6 +70,7 @@ test("keeps an address that it hears while it checks an older one", async () => 
     self,
     clock: systemClock,
     clusterId: () => "c1",
+    recoveredFrom: () => undefined,
     explaining: {},
     peers: { identify },
   };
@@ -88,6 +90,7 @@ test("refuses a copy even if there's no leader and the copy's address was heard 
     self,
     clock: systemClock,
     clusterId: () => "c1",
+    recoveredFrom: () => undefined,
     explaining: {},
     peers: {
       identify: async (rpcAddr: string) =>
@@ -108,6 +111,7 @@ test("refuses a copy that says it has moved while the original still runs", asyn
     self,
     clock: systemClock,
     clusterId: () => "c1",
+    recoveredFrom: () => undefined,
     explaining: {},
     peers: {
       identify: async (rpcAddr: string) => {
