@@ -537,7 +537,10 @@ export class PriorityClass {
 
   #addDue({ offset, key, tenant }: KeyedJob): void {
     const { reader, queue } = this.#parts;
-    if (tenant === undefined) return this.lines.add(offset, key);
+    if (tenant === undefined) {
+      this.lines.add(offset, key);
+      return;
+    }
     this.tenants?.add(offset, key, tenant, true);
     if (reader.isCold(queue.log, offset)) this.#coldJobsLeft -= 1;
   }

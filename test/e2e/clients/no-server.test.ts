@@ -72,7 +72,7 @@ describe.concurrent.each(["gRPC", "HTTP"])("over %s, a client warns once", (prot
     const onWarning = (message: string) => void warnings.push(message);
     const options = { servers, onWarning, readTimeoutMs: 60_000, deliveryTimeoutMs: 60_000 };
     const client = (protocol === "gRPC" ? new Client(options) : new HttpClient(options)) as Client;
-    const failed = calls[name]!(client).catch(() => undefined);
+    const failed = (calls[name] ?? expect.unreachable())(client).catch(() => undefined);
     await expect.poll(() => warnings.length, { timeout: 30_000 }).toBeGreaterThan(0);
     await client.close();
     await failed;

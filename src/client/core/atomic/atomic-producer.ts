@@ -214,12 +214,8 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const written = parts.filter(({ count }) => count > 0).map(({ lookup }) => lookup);
     const named = namedIn(written, idempotencyKey, this.#calls.unknownOutcomes);
     const delivery = new Delivery({ named, parts });
-    const sending: Sending<Records> = {
-      parts,
-      isShared,
-      bytes: bytesOfAtomic({ parts }),
-      delivery,
-    };
+    const bytes = bytesOfAtomic({ parts });
+    const sending: Sending<Records> = { parts, isShared, bytes, delivery };
     this.#checkCapacity(sending);
     const deadlineMs = clock.now() + timeoutMs;
     const traceparent = this.wire.traceparent();

@@ -26,7 +26,7 @@ const appends: Record<string, (world: World, runAt: number | Date) => Promise<un
   produceAtomic: async ({ client, log }, runAt) =>
     client.produceAtomic([{ log, records: ["job"], runAt }]),
   transaction: async ({ client, log }, runAt) =>
-    client.transaction((tx) => void tx.produce(log, "job", { runAt })),
+    client.transaction((tx) => tx.produce(log, "job", { runAt })),
 };
 
 test.each(Object.entries(appends))("%s warns once of a runAt in seconds", async (_, append) => {

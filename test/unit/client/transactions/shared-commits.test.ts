@@ -371,7 +371,8 @@ test("on a full disk, orders for one key are not applied, and their errors say w
   await log.produce(0, { key });
   for (const node of cluster.nodes) node.fillDisk();
   await cluster.advance(3000);
-  const fn = async (tx: Transaction) => tx.produce(log, (await tx.last(log, key))!.data, { key });
+  const fn = async (tx: Transaction) =>
+    tx.produce(log, ((await tx.last(log, key)) ?? expect.unreachable()).data, { key });
   const orders: Promise<unknown>[] = [];
   for (const _ of range(40)) {
     orders.push(client.transaction(fn, { timeoutMs: 5000 }).catch((error: unknown) => error));

@@ -229,7 +229,7 @@ test("with any memory, each start follows the rules, and every job runs", async 
         else if (one.end[1] === "done") await world.done(offset).then(() => jobs.delete(offset));
         else {
           await world.fail(offset);
-          Object.assign(jobs.get(offset)!, { isDue: false, isRetry: true });
+          Object.assign(jobs.get(offset) ?? expect.unreachable(), { isDue: false, isRetry: true });
         }
       } else if ("wait" in one) {
         await world.change("run", "delayed");
