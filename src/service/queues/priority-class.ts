@@ -287,7 +287,9 @@ export class PriorityClass {
    */
   #isAtBounds(goal: "first" | "ahead"): boolean {
     if (this.tenants === undefined || this.#mayReadAhead) return false;
-    return goal === "ahead" || this.tenants.limitedCount > 0 || this.tenants.hasPostponed;
+    // A tenant that waits for space in the table may need the due jobs beyond the bounds to free it.
+    const waitsForRead = this.tenants.hasPostponed && this.#tasks.has(this.#names.tenants);
+    return goal === "ahead" || this.tenants.limitedCount > 0 || waitsForRead;
   }
 
   #search(goal: "first" | "ahead"): KeyedJob | undefined {

@@ -89,3 +89,13 @@ test("a tenant continues after a trim has removed the start of its gap", async (
   await run(queues().put({ ...named, name: "other", settings: { tenantSeparator: ":" } }));
   expect(await take("a", { waitMs: 1000 })).toEqual(["2999/1"]);
 });
+
+test("a due job beyond the bound on tenants starts while the known tenants wait for space", async () => {
+  const { add, take, fail, limit, status } = await start(fair);
+  limit(4, 2);
+  await add(delayed("b/1", 2000), ...jobsOf("a", 6));
+  await status();
+  await take("a", { max: 3 });
+  for (const offset of [1, 2, 3]) await fail(offset);
+  expect(await take("a", { waitMs: 5000 })).toEqual(["0/1"]);
+});
