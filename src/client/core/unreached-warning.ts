@@ -29,6 +29,7 @@ export class UnreachedWarning {
     this.#firstFailureMs ??= nowMs;
     if (nowMs - this.#firstFailureMs < quietMs) return;
     this.#isSettled = true;
-    this.#warn(`${problem()} Check that the nodes are running there. The client keeps trying.`);
+    const advice = "Check that the nodes are running there, and aren't overloaded.";
+    this.#warn(`${problem()} ${advice} The client keeps trying.`);
   }
 }
