@@ -32,163 +32,211 @@ const stepVisits = 1024;
 /** The cost of a step, in the units of `WorkBudget`. */
 const stepWork = 200;
 
-const [quote, comma, colon, backslash] = [0x22, 0x2c, 0x3a, 0x5c];
-const [openBracket, closeBracket, openBrace, closeBrace] = [0x5b, 0x5d, 0x7b, 0x7d];
+const quote = 0x22;
+const comma = 0x2c;
+const colon = 0x3a;
+const backslash = 0x5c;
+const openBracket = 0x5b;
+const closeBracket = 0x5d;
+const openBrace = 0x7b;
+const closeBrace = 0x7d;
 const words = ["true", "false", "null"].map((word) => Buffer.from(word));
 const escapes = new Set(Buffer.from('"\\/bfnrt'));
-/** Takes a compact text that nobody reads. */
-const scratch = Buffer.alloc(64);
 const hexDigits = new Set(Buffer.from("0123456789abcdefABCDEF"));
 
 /** @returns The same JSON on one line, which may be `bytes` itself, or its first fault. */
 export function* scanJson(bytes: Buffer, visitor?: JsonVisitor): Steps<Buffer | JsonFault> {
-  const scan = new Scan(bytes, visitor);
+  const scan = new Scan(bytes, visitor, true);
   while (scan.step()) yield stepWork;
   return scan.result();
 }
 
+/** Like `scanJson`, but without pauses. */
+export function scanJsonAtOnce(bytes: Buffer): Buffer | JsonFault {
+  const scan = new Scan(bytes, undefined, true);
+  while (scan.step()) continue;
+  return scan.result();
+}
+
 /**
- * Checks a short text at once. For many short lines, that is much quicker than `scanJson`.
+ * Checks a short text at once, without copying it.
  *
  * @returns Undefined if the text needs more than one step.
  */
 export function isShortJson(bytes: Buffer): boolean | undefined {
   if (bytes.length > stepBytes) return undefined;
-  // A buffer of its own would cost more than copying a very short text that has no spaces.
-  const scan = new Scan(bytes, undefined, bytes.length <= scratch.length ? scratch : bytes);
+  const scan = new Scan(bytes, undefined, false);
   scan.step();
   return scan.isValid;
 }
 
+/** The methods for tokens take a position, and return the next one, or that of a fault. */
 class Scan {
   readonly #bytes: Buffer;
   readonly #visitor: JsonVisitor | undefined;
+  readonly #needsCopy: boolean;
   /** The same as `#bytes` up to the first space, because most JSON has none. */
   #compact: Buffer;
+  /** The bytes before this position are in `#compact`, except for `#spaceCount` spaces. */
+  #copiedTo = 0;
+  #spaceCount = 0;
   #at = 0;
-  #length = 0;
   #next: "value" | "name" | "colon" | "comma" = "value";
   #isInString = false;
-  /** The bracket that closes each open list or object. */
-  readonly #closers: number[] = [];
-  /** Where the latest name or value of each depth starts in `#compact`. */
+  /** True if the last token has opened a list or an object. */
+  #isEmpty = false;
+  /** The bracket that closes the innermost open list or object, or -1 if none is open. */
+  #closer = -1;
+  /** For each open list or object, the previous value of `#closer`. */
+  readonly #outerClosers: number[] = [];
+  /** For the visitor: where the latest name or value of each depth starts in `#compact`. */
   readonly #starts: number[] = [];
   #fault: JsonFault["kind"] | undefined;
   #line = 1;
   #lineStart = 0;
   #visitCount = 0;
 
-  constructor(bytes: Buffer, visitor: JsonVisitor | undefined, compact = bytes) {
+  constructor(bytes: Buffer, visitor: JsonVisitor | undefined, needsCopy: boolean) {
     this.#bytes = bytes;
     this.#visitor = visitor;
-    this.#compact = compact;
+    this.#needsCopy = needsCopy;
+    this.#compact = bytes;
   }
 
   /** @returns True if there is more to do. */
   step(): boolean {
-    const stop = Math.min(this.#bytes.length, this.#at + stepBytes);
+    const bytes = this.#bytes;
+    const stop = Math.min(bytes.length, this.#at + stepBytes);
     this.#visitCount = 0;
-    while (this.#at < stop && this.#visitCount < stepVisits) {
-      if (this.#isInString ? this.#string(stop) : this.#token()) continue;
-      this.#fault ??= "syntax";
-      return false;
+    let at = this.#isInString ? this.#string(this.#at, stop) : this.#at;
+    while (at < stop && this.#fault === undefined && this.#visitCount < stepVisits) {
+      const byte = bytes[at] ?? 0;
+      const next = this.#next;
+      if (byte === quote && (next === "name" || next === "value")) {
+        this.#begin(at);
+        at = this.#string(at + 1, stop);
+      } else if (byte === colon && next === "colon") {
+        this.#next = "value";
+        at += 1;
+      } else if (byte === comma && next === "comma" && this.#closer >= 0) {
+        this.#next = this.#closer === closeBrace ? "name" : "value";
+        at += 1;
+      } else if (byte === this.#closer && (next === "comma" || this.#isEmpty)) {
+        this.#closer = this.#outerClosers.pop() ?? -1;
+        this.#isEmpty = false;
+        at = this.#end("value", at + 1);
+      } else if (byte === 0x20 || byte === 0x0a || byte === 0x0d || byte === 0x09) {
+        at = this.#space(byte, at);
+      } else {
+        at = next === "value" ? this.#value(byte, at) : this.#fail("syntax", at);
+      }
     }
-    return this.#at < this.#bytes.length;
+    this.#at = at;
+    this.#copyUpTo(at);
+    return this.#fault === undefined && at < bytes.length;
   }
 
   get isValid(): boolean {
-    return this.#next === "comma" && this.#closers.length === 0 && this.#fault === undefined;
+    return this.#next === "comma" && this.#closer < 0 && this.#fault === undefined;
   }
 
   result(): Buffer | JsonFault {
     if (this.isValid) {
-      return this.#compact === this.#bytes ? this.#bytes : this.#compact.subarray(0, this.#length);
+      if (this.#compact === this.#bytes) return this.#bytes;
+      return this.#compact.subarray(0, this.#at - this.#spaceCount);
     }
     const column = this.#bytes.toString("utf8", this.#lineStart, this.#at).length + 1;
     return { kind: this.#fault ?? "end", line: this.#line, column };
   }
 
-  /** Passes a space, a token, or the start of a string. @returns False at a fault. */
-  #token(): boolean {
-    const byte = this.#bytes[this.#at];
-    if (byte === 0x20 || byte === 0x0a || byte === 0x0d || byte === 0x09) {
-      if (this.#compact === this.#bytes) {
-        this.#compact = Buffer.allocUnsafe(this.#bytes.length);
-        this.#bytes.copy(this.#compact, 0, 0, this.#length);
-      }
-      this.#at += 1;
-      if (byte === 0x0a) [this.#line, this.#lineStart] = [this.#line + 1, this.#at];
-      return true;
+  /** Passes the rest of a string, or its part before `stop`. */
+  #string(start: number, stop: number): number {
+    const bytes = this.#bytes;
+    for (let at = start; ;) {
+      at = plainEnd(bytes, at, stop);
+      this.#isInString = at >= stop;
+      if (at >= stop) return at;
+      if (bytes[at] === quote) return this.#end(this.#next === "name" ? "name" : "value", at + 1);
+      const length = bytes[at] === backslash ? escapeLength(bytes, at) : 0;
+      if (length === 0) return this.#fail("syntax", at);
+      at += length;
     }
-    const [next, depth] = [this.#next, this.#closers.length];
-    const closer = depth === 0 ? undefined : this.#closers[depth - 1];
-    // A closing bracket is its opening bracket plus 2.
-    if (
-      byte === closer &&
-      (next === "comma" || this.#compact[this.#length - 1] === (byte ?? 0) - 2)
-    ) {
-      this.#closers.pop();
-      return this.#copy(1) && this.#ended("value");
-    }
-    if (next === "colon" || next === "comma") {
-      this.#next = next === "comma" && closer === closeBrace ? "name" : "value";
-      const isExpected = depth > 0 && byte === (next === "colon" ? colon : comma);
-      return isExpected && this.#copy(1);
-    }
-    this.#starts[depth] = this.#length;
-    this.#isInString = byte === quote;
-    if (this.#isInString) return this.#copy(1);
-    return next === "value" && this.#value(byte);
   }
 
-  #value(byte: number | undefined): boolean {
+  /** Passes a number, a word or an opening bracket. */
+  #value(byte: number, at: number): number {
+    this.#begin(at);
     if (byte !== openBrace && byte !== openBracket) {
-      const bytes = numberLength(this.#bytes, this.#at) || wordLength(this.#bytes, this.#at);
-      return this.#copy(bytes) && this.#ended("value");
+      const length = numberLength(this.#bytes, at) || wordLength(this.#bytes, at);
+      return length === 0 ? this.#fail("syntax", at) : this.#end("value", at + length);
     }
+    if (this.#outerClosers.push(this.#closer) > jsonDepthMax) return this.#fail("depth", at);
+    this.#closer = byte === openBrace ? closeBrace : closeBracket;
     this.#next = byte === openBrace ? "name" : "value";
-    if (this.#closers.push(byte === openBrace ? closeBrace : closeBracket) <= jsonDepthMax) {
-      return this.#copy(1);
+    this.#isEmpty = true;
+    return at + 1;
+  }
+
+  #space(byte: number, at: number): number {
+    if (this.#needsCopy && this.#compact === this.#bytes) {
+      this.#compact = Buffer.allocUnsafe(this.#bytes.length);
     }
-    this.#fault = "depth";
-    return false;
-  }
-
-  /** Passes the plain bytes of a string, and then an escape or the closing quote. */
-  #string(stop: number): boolean {
-    const [bytes, start] = [this.#bytes, this.#at];
-    let at = start;
-    let byte = bytes[at] ?? 0;
-    while (byte >= 0x20 && byte !== quote && byte !== backslash && ++at < stop)
-      byte = bytes[at] ?? 0;
-    this.#copy(at - start);
-    if (at === stop) return true;
-    if (byte === backslash) return this.#copy(escapeLength(bytes, at));
-    this.#isInString = false;
-    return byte === quote && this.#copy(1) && this.#ended(this.#next === "name" ? "name" : "value");
-  }
-
-  /** @returns False if there is nothing to copy. */
-  #copy(count: number): boolean {
-    const [from, to, at, length] = [this.#bytes, this.#compact, this.#at, this.#length];
-    if (to !== from) {
-      if (count > 48) from.copy(to, length, at, at + count);
-      else for (let nth = 0; nth < count; nth += 1) to[length + nth] = from[at + nth] ?? 0;
+    this.#copyUpTo(at);
+    this.#copiedTo = at + 1;
+    this.#spaceCount += 1;
+    if (byte === 0x0a) {
+      this.#line += 1;
+      this.#lineStart = at + 1;
     }
-    this.#at += count;
-    this.#length += count;
-    return count > 0;
+    return at + 1;
   }
 
-  #ended(what: keyof JsonVisitor): true {
-    const depth = this.#closers.length;
+  #fail(kind: JsonFault["kind"], at: number): number {
+    this.#fault = kind;
+    return at;
+  }
+
+  #begin(at: number): void {
+    this.#isEmpty = false;
+    if (this.#visitor !== undefined)
+      this.#starts[this.#outerClosers.length] = at - this.#spaceCount;
+  }
+
+  #end(what: keyof JsonVisitor, at: number): number {
     this.#next = what === "name" ? "colon" : "comma";
-    if (this.#visitor !== undefined && (depth === 1 || depth === 2)) {
-      this.#visitCount += 1;
-      this.#visitor[what](depth, this.#compact, this.#starts[depth] ?? 0, this.#length);
-    }
-    return true;
+    if (this.#visitor !== undefined) this.#visit(this.#visitor, what, at);
+    return at;
   }
+
+  #visit(visitor: JsonVisitor, what: keyof JsonVisitor, end: number): void {
+    const depth = this.#outerClosers.length;
+    if (depth !== 1 && depth !== 2) return;
+    this.#visitCount += 1;
+    this.#copyUpTo(end);
+    visitor[what](depth, this.#compact, this.#starts[depth] ?? 0, end - this.#spaceCount);
+  }
+
+  #copyUpTo(end: number): void {
+    const source = this.#bytes;
+    const target = this.#compact;
+    if (target === source) return;
+    const start = this.#copiedTo;
+    const shift = this.#spaceCount;
+    // A call of `copy` costs more than a short loop.
+    if (end - start > 48) source.copy(target, start - shift, start, end);
+    else for (let at = start; at < end; at += 1) target[at - shift] = source[at] ?? 0;
+    this.#copiedTo = end;
+  }
+}
+
+/** Passes the bytes of a string that stand for themselves. Most of a scan's time is spent here. */
+function plainEnd(bytes: Buffer, start: number, stop: number): number {
+  let at = start;
+  for (; at < stop; at += 1) {
+    const byte = bytes[at] ?? 0;
+    if (byte === 0x22 || byte === 0x5c || byte < 0x20) break;
+  }
+  return at;
 }
 
 /** This function and the next two return 0 if there is no such token at the position. */

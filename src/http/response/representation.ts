@@ -9,11 +9,10 @@ import { isUtf8 } from "node:buffer";
 
 import type { RecordHeader } from "../../common/api/record-details.js";
 import { isStub } from "../../common/api/removal.js";
-import { finish } from "../../common/work-budget.js";
 import type { Steps } from "../../common/work-budget.js";
 import { listedWork, recordWork } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
-import { scanJson } from "../request/json-scan.js";
+import { scanJson, scanJsonAtOnce } from "../request/json-scan.js";
 import type { JsonFault } from "../request/json-scan.js";
 
 /** The bytes of a value that are converted in one step. Base64 needs a multiple of 3. */
@@ -22,9 +21,17 @@ const pieceHeaders = 1024;
 /** The cost of such a step, in the units of `WorkBudget`. */
 const pieceWork = 150;
 
+/** Neighbouring records are mostly from the same second, and `toISOString` is slow. */
+let lastSecond = { startMs: NaN, text: "" };
+
 /** RFC 3339 in UTC, with milliseconds. */
 export function timestampText(timestampMs: number): string {
-  return new Date(timestampMs).toISOString();
+  const wholeMs = Math.trunc(timestampMs);
+  const startMs = 1000 * Math.floor(wholeMs / 1000);
+  if (startMs !== lastSecond.startMs) {
+    lastSecond = { startMs, text: new Date(startMs).toISOString().slice(0, -"000Z".length) };
+  }
+  return `${lastSecond.text}${String(wholeMs - startMs).padStart(3, "0")}Z`;
 }
 
 /** True if the record should be converted with `recordJsonInSteps`. */
@@ -32,11 +39,15 @@ export function isLarge(record: LogRecord): boolean {
   return recordWork(record) > 32;
 }
 
+/** Returns undefined unless the value is text that is marked as JSON. */
+export function scanValue({ value, json }: LogRecord): Buffer | JsonFault | undefined {
+  return json === true && isUtf8(value) ? scanJsonAtOnce(value) : undefined;
+}
+
 /** The record as one line of JSON. */
-export function recordJson(record: LogRecord): string {
+export function recordJson(record: LogRecord, json = scanValue(record)): string {
   const { value } = record;
-  const isText = isUtf8(value);
-  const json = isText && record.json === true ? finish(scanJson(value)) : undefined;
+  const isText = json !== undefined || isUtf8(value);
   const message = Buffer.isBuffer(json) ? json.toString() : quoted(value, isText);
   const headers = record.headers === undefined ? "{}" : JSON.stringify(record.headers);
   const fields = otherFields(record, headers, record.headerList?.map(listedJson));

@@ -395,12 +395,6 @@ function withAdvice(thrown: unknown, isRepeatable: boolean): unknown {
   return new ProglogError(thrown.code, `${message} ${advice}`, options);
 }
 
-/**
- * Caches the last formatted timestamp. Formatting is slow, and all appends of a Raft entry have the
- * same timestamp.
- */
-let latest = { timestampMs: NaN, timestamp: "" };
-
 interface AnswerOptions {
   /** Replaces the status of every success. */
   readonly status?: number | undefined;
@@ -423,10 +417,7 @@ function answerAppend(
   }
   const offset = String(answer.offset);
   const count = isBatch ? `,"count":${String(answer.count)}` : "";
-  if (answer.timestampMs !== latest.timestampMs) {
-    latest = { timestampMs: answer.timestampMs, timestamp: timestampText(answer.timestampMs) };
-  }
-  const { timestamp } = latest;
+  const timestamp = timestampText(answer.timestampMs);
   const isDuplicate = answer.isDuplicate === true;
   const duplicate = isDuplicate ? ',"duplicate":true' : "";
   const warned = warning === undefined ? "" : `,"warning":${JSON.stringify(warning)}`;

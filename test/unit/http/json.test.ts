@@ -8,8 +8,12 @@ import { finish } from "../../../src/common/work-budget.js";
 import type { Steps } from "../../../src/common/work-budget.js";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import { parseJsonAppend } from "../../../src/http/request/append-body.js";
-import { scanJson } from "../../../src/http/request/json-scan.js";
-import { recordJson, recordJsonInSteps } from "../../../src/http/response/representation.js";
+import { isShortJson, scanJson, scanJsonAtOnce } from "../../../src/http/request/json-scan.js";
+import {
+  recordJson,
+  recordJsonInSteps,
+  timestampText,
+} from "../../../src/http/response/representation.js";
 import { call, eventually, jsonOf, nodeLimits, RawClient, startGateway } from "./harness.js";
 
 function scanned(text: string): unknown {
@@ -32,6 +36,24 @@ function valuesOf(text: string, count = 1): string[] {
 test("a step decodes at most 1024 short headers", () => {
   const headers = Object.fromEntries(Array.from({ length: 20 * 1024 }, (_, at) => [at, ""]));
   expect([...parsed(JSON.stringify({ message: "", headers }))].length).toBeGreaterThan(20);
+});
+
+test("a step may end at any byte", () => {
+  const value = { 'a"b': ["ä\n\u0001", -1.5e30, true, {}, []], "": "x y" };
+  const spaced = JSON.stringify(value, null, 1).replace("{}", "{ }");
+  for (let before = 0; before < spaced.length + 4; before += 1) {
+    const padding = "x".repeat(32 * 1024 - before);
+    const text = `["${padding}",${spaced}]`;
+    expect(scanned(text)).toBe(JSON.stringify([padding, value]));
+    expect(scanJsonAtOnce(Buffer.from(text))).toEqual(finish(scanJson(Buffer.from(text))));
+  }
+});
+
+test("a timestamp is written as Date writes it, whichever came before", () => {
+  for (const start of [0, 1_767_225_600_000, 253_402_300_800_000, 8.64e15 - 1000]) {
+    for (const ms of [0, 7, 70.9, 999, 1000, -0.5, -1, -1000].map((delta) => start + delta))
+      expect(timestampText(ms)).toBe(new Date(ms).toISOString());
+  }
 });
 
 describe("the depth", () => {
@@ -79,6 +101,7 @@ describe("the place of a fault", () => {
       const edited = json.slice(0, at) + tokens.slice(0, 2).join("") + json.slice(at + cut);
       for (const text of [edited, tokens.join("")].map((one) => Buffer.from(one).toString())) {
         const result = scanned(text);
+        expect(isShortJson(Buffer.from(text))).toBe(typeof result === "string");
         if (typeof result === "string") expect(JSON.parse(result)).toEqual(JSON.parse(text));
         else expect(() => JSON.parse(text) as unknown).toThrow();
       }

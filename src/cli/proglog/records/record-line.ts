@@ -7,7 +7,6 @@
  * Invariants: a line reads back as the same key, headers, value and details. A field that can't be
  * stored is refused, never dropped.
  */
-import { isUtf8 } from "node:buffer";
 import { isDeepStrictEqual } from "node:util";
 
 import type { RecordDetails, RecordHeader } from "../../../common/api/record-details.js";
@@ -17,9 +16,9 @@ import { ProglogError } from "../../../common/errors.js";
 import { checkEncodable, headerValueOf } from "../../../common/record.js";
 import type { LogRecord, NewContent, RecordContent } from "../../../common/record.js";
 import { parseJson } from "../../../common/text/parse-json.js";
-import { finish } from "../../../common/work-budget.js";
-import { scanJson } from "../../../http/request/json-scan.js";
-import { recordJson } from "../../../http/response/representation.js";
+import { scanJsonAtOnce } from "../../../http/request/json-scan.js";
+import type { JsonFault } from "../../../http/request/json-scan.js";
+import { recordJson, scanValue } from "../../../http/response/representation.js";
 import { memberText } from "../json-lines.js";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -33,20 +32,19 @@ const knownNames: ReadonlySet<string> = new Set([
 
 /** Returns the line of a record, without a line break. */
 export function lineOf(record: LogRecord, partition: number | undefined): string {
-  const line = recordJson(record);
+  const json = scanValue(record);
+  const line = recordJson(record, json);
   const place = partition === undefined ? "" : `,"partition":${partition}`;
-  const more = `${record.json === true ? exactFields(record.value, line) : ""}${place}`;
+  const more = `${record.json === true ? exactFields(record.value, json) : ""}${place}`;
   return more === "" ? line : `${line.slice(0, -1)}${more}}`;
 }
 
 /** Returns the further fields that restore a value that is marked as JSON. */
-function exactFields(value: Buffer, line: string): string {
-  const text = isUtf8(value) ? value.toString() : undefined;
-  const messageAt = line.indexOf(",") + ',"message":'.length;
-  if (text !== undefined && line.startsWith(`${text},"timestamp":`, messageAt)) return "";
-  if (line.endsWith(',"unparsed":true}')) return "";
-  const isJson = text !== undefined && Buffer.isBuffer(finish(scanJson(value)));
-  return isJson ? `,"jsonText":${JSON.stringify(text)}` : ',"unparsed":true';
+function exactFields(value: Buffer, json: Buffer | JsonFault | undefined): string {
+  if (json === value) return "";
+  if (Buffer.isBuffer(json)) return `,"jsonText":${JSON.stringify(value.toString())}`;
+  // `recordJson` has marked a value that is nested too deeply.
+  return json?.kind === "depth" ? "" : ',"unparsed":true';
 }
 
 /**
@@ -112,7 +110,7 @@ function valueIn(fields: Fields, line: string): RecordContent & RecordDetails {
   if (fields["jsonText"] === undefined) return { value, json: true };
   const exact = Buffer.from(textOf(fields["jsonText"], "jsonText"));
   // If somebody has edited the message, `jsonText` is out of date.
-  const [one, other] = [exact, value].map((bytes) => finish(scanJson(bytes)));
+  const [one, other] = [exact, value].map(scanJsonAtOnce);
   const isSame = Buffer.isBuffer(one) && Buffer.isBuffer(other) && one.equals(other);
   return { value: isSame ? exact : value, json: true };
 }
