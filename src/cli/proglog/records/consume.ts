@@ -16,7 +16,6 @@
 import type { Argv } from "yargs";
 
 import { UsageError } from "../../../common/usage-error.js";
-import { CursorRecord } from "../../../client/core/cursors/cursor-record.js";
 import type { KeyOptions, SearchOptions } from "../../../client/core/options/key-options.js";
 import type { Consistency, ConsumeOptions } from "../../../client/core/options/read-options.js";
 import type { RecordLoop } from "../../../client/grpc/client-log.js";
@@ -35,6 +34,7 @@ import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { Progress } from "../progress.js";
+import { cursorBatchMax, CursorOutput } from "./cursor-output.js";
 import { byArrival, byTime } from "./merge.js";
 import type { Found } from "./merge.js";
 import { logsWithHoles, partitionsOf, warnOfPartitions } from "./partitions.js";
@@ -187,11 +187,11 @@ class Consumption {
   readonly #session: Session;
   readonly #stallTimeout: StallTimeout;
   readonly #progress: Progress;
+  readonly #cursorOutput: CursorOutput;
   readonly #signal: AbortSignal;
   #ranges: readonly Range[] = [];
   /** The number of printed records. */
   #count = 0;
-  #committed: Promise<void> | undefined;
 
   constructor(plan: ConsumePlan, session: Session) {
     const { clock, timeoutMs, stopping, output, context } = session;
@@ -199,6 +199,7 @@ class Consumption {
     this.#session = session;
     this.#stallTimeout = new StallTimeout(clock, timeoutMs);
     this.#progress = new Progress(context, () => this.#progressText());
+    this.#cursorOutput = new CursorOutput(output, (record) => bytesOf(record, plan.form));
     this.#signal = AbortSignal.any([stopping, output.gone, this.#stallTimeout.over]);
   }
 
@@ -207,14 +208,15 @@ class Consumption {
     let failure: { readonly error: unknown } | undefined;
     try {
       this.#ranges = await rangesOf(this.#plan, this.#session, this.#signal);
-      await this.#print();
+      const { cursor } = this.#plan;
+      await (cursor === undefined ? this.#print() : this.#printFromCursor(cursor));
     } catch (error) {
       failure = { error };
     }
     this.#stallTimeout.stop();
     this.#progress.stop();
     await output.flush();
-    await this.#committed;
+    await this.#cursorOutput.committed;
     if (failure === undefined) {
       this.#tellIfNone();
       await this.#tellIfCompacted();
@@ -230,32 +232,47 @@ class Consumption {
 
   async #print(): Promise<void> {
     const { output, context } = this.#session;
-    const { follow, exclusive, cursor, search, form, limit } = this.#plan;
+    const { follow, search, form, limit } = this.#plan;
+    if (!follow) this.#stallTimeout.start();
+    // Output that doesn't go to a file may reach the same terminal as the progress.
+    const isToFile = context.syncStdout !== undefined;
+    const showsProgress = isToFile || search !== undefined;
+    if (showsProgress && !follow) this.#progress.start();
+    for await (const { record, at } of this.#records()) {
+      this.#stallTimeout.pause();
+      if (!isToFile) this.#progress.hide();
+      const range = present(this.#ranges[at], "each loop has a range");
+      if (!isStub(record)) {
+        this.#tellIfOther(record);
+        await output.put(bytesOf(record, form, range.partition));
+        this.#count += 1;
+      }
+      range.next = record.offset + 1;
+      if (this.#count >= limit) break;
+      this.#stallTimeout.resume();
+    }
+  }
+
+  async #printFromCursor(cursor: string): Promise<void> {
+    const { follow, exclusive, limit } = this.#plan;
     // With `exclusive`, the wait for the cursor must not count towards the timeout. So only the
     // client's own timeout applies, which starts after that wait.
     if (!follow && !exclusive) this.#stallTimeout.start();
     const tellIfNew = await lookAtCursor(this.#plan, this.#session, this.#signal);
-    // Output that doesn't go to a file may reach the same terminal as the progress.
-    const isToFile = context.syncStdout !== undefined;
-    const showsProgress = isToFile || search !== undefined;
-    if (showsProgress && !follow && cursor === undefined) this.#progress.start();
-    for await (const { record, at } of this.#records()) {
+    const range = present(this.#ranges[0], "a cursor belongs to one log");
+    const options = {
+      ...this.#filterFor(range),
+      cursor,
+      exclusive,
+      follow,
+      to: this.#endOf(range),
+    };
+    const sizes = { max: cursorBatchMax, waitMs: 0, ...(limit < Infinity && { limit }) };
+    for await (const batch of range.log.batches({ ...options, ...sizes })) {
       this.#stallTimeout.pause();
-      if (!isToFile) this.#progress.hide();
       tellIfNew();
-      const range = present(this.#ranges[at], "each loop has a range");
-      const isRecord = !isStub(record);
-      if (isRecord) this.#tellIfOther(record);
-      if (isRecord) await output.put(bytesOf(record, form, range.partition));
-      range.next = record.offset + 1;
-      if (record instanceof CursorRecord) {
-        await output.flush();
-        if (output.gone.aborted) break;
-        this.#committed = record.commit();
-        // The last commit includes all earlier ones, so only an error of the last commit counts.
-        this.#committed.catch(() => undefined);
-      }
-      if (isRecord) this.#count += 1;
+      await this.#cursorOutput.print(batch, this.#signal);
+      this.#count += batch.length;
       if (this.#count >= limit) break;
       this.#stallTimeout.resume();
     }
@@ -264,8 +281,8 @@ class Consumption {
 
   /** Somebody who asks for one record by its offset mustn't take a later one for it. */
   #tellIfOther({ offset }: ConsumedRecord): void {
-    const { limit, search, topic, cursor, from: places } = this.#plan;
-    if (limit !== 1 || (search ?? topic ?? cursor) !== undefined) return;
+    const { limit, search, topic, from: places } = this.#plan;
+    if (limit !== 1 || (search ?? topic) !== undefined) return;
     const [from] = places?.(1, 0) ?? [];
     if (typeof from !== "number" || from < 0 || offset <= from) return;
     const { complain } = this.#session.context;
@@ -278,12 +295,10 @@ class Consumption {
   }
 
   #records(): AsyncGenerator<Found, void> {
-    const { topic, cursor, exclusive, follow } = this.#plan;
+    const { topic, follow } = this.#plan;
     const loops = this.#ranges.map((range) => {
-      const place = cursor === undefined ? { from: range.from } : { cursor, exclusive };
-      // Compaction may replace a record with one beyond the end. Without `to`, the node reads on.
-      const to = follow || range.hasOwnEnd === true ? range.bounds?.end : undefined;
-      return this.#loop(range, { ...place, to, follow: follow && topic === undefined });
+      const bounds = { from: range.from, to: this.#endOf(range) };
+      return this.#loop(range, { ...bounds, follow: follow && topic === undefined });
     });
     const old = byTime(loops, () => this.#stallTimeout.resume());
     return follow && topic !== undefined ? this.#thenNew(old) : old;
@@ -297,14 +312,23 @@ class Consumption {
     );
   }
 
+  /** Compaction may replace a record with one beyond the end. Without an end, the node reads on. */
+  #endOf(range: Range): number | undefined {
+    return this.#plan.follow || range.hasOwnEnd === true ? range.bounds?.end : undefined;
+  }
+
   #loop(range: Range, options: ConsumeOptions): RecordLoop {
+    return range.log.consume({ ...options, ...this.#filterFor(range) });
+  }
+
+  #filterFor(range: Range): ConsumeOptions {
     const { search, consistency } = this.#plan;
     const onProgress = (offset: number): void => {
       range.next = Math.max(range.next ?? 0, offset);
       this.#stallTimeout.resume();
     };
     const filter = search && { ...search, onProgress };
-    return range.log.consume({ ...options, ...filter, consistency, signal: this.#signal });
+    return { ...filter, consistency, signal: this.#signal };
   }
 
   #progressText(): string {

@@ -41,12 +41,19 @@ class Jobs {
   }
 }
 
+/** A fake log's `batches`, in which each record arrives alone. */
+function oneByOne(consume: (options: ConsumeOptions) => AsyncGenerator<ConsumedRecord>) {
+  return async function* ({ max: _max, waitMs: _waitMs, ...options }: Record<string, unknown>) {
+    for await (const record of consume(options)) yield [record];
+  };
+}
+
 async function runOn(
   jobs: Jobs,
   args: readonly string[] = [],
   parts: Partial<ProglogContext> = {},
 ): Promise<Ended> {
-  const client = { endOffset: jobs.endOffset.bind(jobs), consume: jobs.consume.bind(jobs) };
+  const client = { endOffset: jobs.endOffset.bind(jobs), batches: oneByOne(() => jobs.consume()) };
   return runWith(client, ["consume", "--cursor", "x", ...args], parts);
 }
 
@@ -101,7 +108,7 @@ async function readingWith(
   args: readonly string[],
   parts: Partial<ProglogContext> = {},
 ): Promise<Ended> {
-  const client = { endOffset: async () => 3, consume };
+  const client = { endOffset: async () => 3, consume, batches: oneByOne(consume) };
   return runWith(client, ["consume", ...args], parts);
 }
 
@@ -217,10 +224,10 @@ test("the wait for a cursor that another reader has isn't limited by --timeout",
   const consume = async function* ({ signal }: ConsumeOptions): AsyncGenerator<ConsumedRecord> {
     await claimed;
     signal?.throwIfAborted();
-    yield new ConsumedRecord({ offset: 0, timestampMs: 0, value: Buffer.from("a") });
+    yield* new Jobs().consume();
   };
   const ending = readingWith(consume, ["--cursor", "x", "--exclusive"], { clock });
   await clock.advance(60_000);
   claim();
-  expect(await ending).toEqual({ code: exitCodes.done, complaints: [], printed: "a\n" });
+  expect(await ending).toEqual({ code: exitCodes.done, complaints: [], printed: "a\nb\nc\n" });
 });
