@@ -12,6 +12,7 @@ import { configureGc } from "../../src/cli/proglog-node/gc-tuning.js";
 import { tryAge } from "./age/try-age.js";
 import { compareClients } from "./clients/compare-clients.js";
 import { measureCloud } from "./cloud/measure-cloud.js";
+import { measureExports } from "./exports/measure-exports.js";
 import { describeMachine, machineLine } from "./machine/machine.js";
 import { readOptions } from "./options.js";
 import type { BenchOptions } from "./options.js";
@@ -93,6 +94,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   if (options.set === "age") return tryAge(options, say);
   if (options.set === "failover") return measureFailover(options, say);
   if (options.set === "tenants") return measureTenants(options, say);
+  if (options.set === "exports") return measureExports(options, say);
   if (options.isPaired) return compareClients(options, say);
   if (options.isCloud) return measureCloud(options, say);
   if (options.isGrowth) return tryGrowth(options, say);
