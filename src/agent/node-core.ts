@@ -76,7 +76,7 @@ import type { Bucket } from "../storage/bucket/bucket.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
 import type { CommitLogsOptions } from "../storage/commit-log/commit-logs.js";
-import type { CompressBlock } from "../storage/commit-log/compressed-file.js";
+import type { CompressBlocks } from "../storage/commit-log/compressed-file.js";
 import { DamageError } from "../storage/damage.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 import { logEvents } from "./membership-log.js";
@@ -144,7 +144,7 @@ export interface NodeCoreParts {
   readonly random: Random;
   readonly logger: Logger;
   readonly observer: NodeObserver;
-  readonly compressBlock: CompressBlock;
+  readonly compressBlocks: CompressBlocks;
   /** Only with `--bucket`. */
   readonly bucket?: Bucket | undefined;
   readonly options: NodeOptions;
@@ -699,7 +699,7 @@ export class NodeCore {
 }
 
 function openNodeBucket(parts: NodeCoreParts): NodeBucket {
-  const { options, directory, bucket, compressBlock } = parts;
+  const { options, directory, bucket, compressBlocks } = parts;
   return new NodeBucket({
     ...parts,
     bucket,
@@ -709,7 +709,7 @@ function openNodeBucket(parts: NodeCoreParts): NodeBucket {
     bytesPerSecond: options.bucketBytesPerSecond,
     intervalMs: options.backupIntervalMs,
     keepMs: options.backupKeepMs,
-    compress: options.compress ? compressBlock : undefined,
+    compress: options.compress ? compressBlocks : undefined,
   });
 }
 
@@ -761,7 +761,7 @@ async function openNodeReplica(parts: NodeCoreParts, bucket: NodeBucket): Promis
       ...commitLogDefaults,
       ...parts.limits?.commitLog,
       tailCacheBytes: options.tailCacheBytes,
-      compress: parts.compressBlock,
+      compress: parts.compressBlocks,
       remote: bucket.reads,
     },
     acceptsDamage: options.repair !== "manual",

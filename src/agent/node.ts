@@ -34,6 +34,7 @@ import { announcedOptions } from "../service/cluster/shared-options.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { openLogsMax } from "../storage/commit-log/commit-logs.js";
 import { compressInPool } from "../storage/commit-log/compressed-file.js";
+import { CompressionThread } from "../storage/commit-log/compression-thread.js";
 import type { Explanation } from "../service/explain/types.js";
 import { producerLimits } from "../state-machine/producers.js";
 import { LevelDbCheckpointStore } from "../storage/checkpoint/leveldb-checkpoint.js";
@@ -55,7 +56,7 @@ import type { FileShares } from "./open-files.js";
 import { advertised, bindable, listenAt, resolveAll } from "./options/addressing.js";
 import type { Bindable } from "./options/addressing.js";
 import { httpOptions } from "./options/gateway-options.js";
-import { memoryFor, rpcMemoryOf } from "./options/memory.js";
+import { hasCompressionThread, memoryFor, rpcMemoryOf } from "./options/memory.js";
 import type { NodeOptions } from "./options/options.js";
 import { replaceDamaged } from "./replacement.js";
 import type { RunningNode } from "./running-node.js";
@@ -64,7 +65,8 @@ import type { Security } from "./security.js";
 import { StartError } from "./start-error.js";
 import { lastSpansMs, openTracer } from "./tracer.js";
 
-/** All nodes of a process share it. */
+/** All nodes of a process share these threads. */
+const compressionThread = /* @__PURE__ */ new CompressionThread(systemClock);
 const readThread = /* @__PURE__ */ new ReadThread(systemClock);
 
 /** The share of the remaining shutdown time that each server may wait for calls in flight. */
@@ -468,7 +470,9 @@ class Node implements StartedNode {
       segments: segmentSource(transport),
       logger: this.#logger,
       observer,
-      compressBlock: compressInPool,
+      compressBlocks: hasCompressionThread(this.#options)
+        ? compressionThread.compress
+        : compressInPool,
       bucket: this.#bucket,
       options: this.#options,
       membershipLookMs,

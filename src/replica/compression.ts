@@ -16,7 +16,7 @@ import { formatOf } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { writeCompressed } from "../storage/commit-log/compressed-file.js";
-import type { CompressBlock } from "../storage/commit-log/compressed-file.js";
+import type { CompressBlocks } from "../storage/commit-log/compressed-file.js";
 import { segmentName } from "../storage/commit-log/segment.js";
 import type { SegmentRef } from "../storage/commit-log/segment.js";
 import type { Background, Task } from "./background.js";
@@ -28,7 +28,7 @@ export interface CompressionParts {
   readonly format: () => number;
   /** Returns the newest durable checkpoint. If `isWanted` is true, it takes a new one first. */
   readonly checkpoint: (isWanted: boolean) => Promise<Checkpoint | undefined>;
-  readonly compressBlock: CompressBlock;
+  readonly compressBlocks: CompressBlocks;
   readonly bytesPerSecond: number;
   readonly clock: Clock;
   readonly background: Background;
@@ -139,7 +139,7 @@ export class Compression {
   }
 
   async #compress(ref: SegmentRef): Promise<void> {
-    const { logs, compressBlock: compress, logger } = this.#parts;
+    const { logs, compressBlocks: compress, logger } = this.#parts;
     const commitLog = logs.at(ref.log);
     if (await commitLog.isCompressed(ref.baseOffset)) return;
     let [checksum, storedBytes] = [0, 0];

@@ -13,6 +13,8 @@ export const memoryBytesMin = 256 * mebibyte;
 /** For Node.js, the code, the heap, and the buffers that await a collection. */
 const baseBytes = 256 * mebibyte;
 const partCount = 48;
+/** What the thread of `--compress` takes, and the least memory that can spare it. */
+const compressionThread = { bytes: 64 * mebibyte, memoryBytesMin: 512 * mebibyte };
 
 /** The parts of the memory that each use gets, and its size in MiB if there is plenty. */
 const shares = {
@@ -33,13 +35,20 @@ interface Sizes {
   /** 0 or undefined if there is no limit. */
   readonly memoryBytes?: number | undefined;
   readonly maxRecordBytes?: number | undefined;
+  readonly compress?: boolean | undefined;
+}
+
+/** True if memory is set aside for the compression thread. Otherwise, Node's pool compresses. */
+export function hasCompressionThread({ compress = false, memoryBytes = 0 }: Sizes): boolean {
+  return compress && (memoryBytes === 0 || memoryBytes >= compressionThread.memoryBytesMin);
 }
 
 /** The bytes for one use. Each has room for four of the largest records, or its usual size. */
 export function memoryFor(use: keyof typeof shares, sizes: Sizes): number {
   const { memoryBytes = 0, maxRecordBytes = mebibyte } = sizes;
   const [parts, plenty] = shares[use];
-  const bytes = memoryBytes === 0 ? Infinity : (parts * (memoryBytes - baseBytes)) / partCount;
+  const fixedBytes = baseBytes + (hasCompressionThread(sizes) ? compressionThread.bytes : 0);
+  const bytes = memoryBytes === 0 ? Infinity : (parts * (memoryBytes - fixedBytes)) / partCount;
   return (
     Math.min(plenty, Math.ceil(Math.max(bytes, 4 * maxRecordBytes, 4 * mebibyte) / mebibyte)) *
     mebibyte

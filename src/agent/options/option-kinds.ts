@@ -62,6 +62,7 @@ export interface DefaultInputs {
   readonly accessFile?: string | undefined;
   readonly memoryBytes?: number | undefined;
   readonly maxRecordBytes?: number | undefined;
+  readonly compress?: boolean | undefined;
   readonly tlsCert?: string | undefined;
 }
 

@@ -36,7 +36,7 @@ import type { Step, Task } from "../../replica/background.js";
 import { SpareRateLimit } from "../../replica/rate-limit.js";
 import { isForked } from "../../storage/bucket/bucket-state.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
-import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
+import type { CompressBlocks } from "../../storage/commit-log/compressed-file.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { BackupRetention } from "./backup-retention.js";
 import { basePeriodMs, keptAfterClockJump, lacksBase, sealLarge, takeBase } from "./bases.js";
@@ -60,7 +60,7 @@ import { change, keepMsOf, stateOf } from "./term.js";
 
 export interface LeaderWorkParts extends Omit<JournalParts, "notes" | "stalls"> {
   readonly bytesPerSecond: number;
-  readonly compress: CompressBlock | undefined;
+  readonly compress: CompressBlocks | undefined;
   readonly peers: Pick<PeerCalls, "call">;
   /** This node's own report. */
   readonly report: () => BucketReport;

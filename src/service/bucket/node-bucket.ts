@@ -22,7 +22,7 @@ import type { Bucket, ByteRange } from "../../storage/bucket/bucket.js";
 import { ObjectReads } from "../../storage/bucket/object-reads.js";
 import { segmentOfObject } from "../../storage/bucket/objects.js";
 import { markOf } from "../../storage/bucket/writers.js";
-import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
+import type { CompressBlocks } from "../../storage/commit-log/compressed-file.js";
 import { bytesIn } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import type { PeerCalls } from "../peer-calls.js";
@@ -49,7 +49,7 @@ export interface NodeBucketParts {
   readonly intervalMs: number;
   readonly keepMs: number;
   /** Only with `--compress`. */
-  readonly compress: CompressBlock | undefined;
+  readonly compress: CompressBlocks | undefined;
 }
 
 /** The default timeout for uploading a leader's last entries at shutdown. */

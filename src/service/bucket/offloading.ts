@@ -14,7 +14,7 @@ import { BucketError } from "../../storage/bucket/bucket.js";
 import { segmentObjectName, segmentOfObject } from "../../storage/bucket/objects.js";
 import { buildSegmentObject, objectBytesOf } from "../../storage/bucket/segment-object.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
+import type { CompressBlocks } from "../../storage/commit-log/compressed-file.js";
 import type { StoredSegment } from "../../storage/commit-log/segment-ref.js";
 import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
@@ -29,7 +29,7 @@ import type { Verdict } from "./verify-object.js";
 export interface OffloadingParts extends TermParts {
   readonly rateLimit: RateLimit;
   /** Only with `--compress`. */
-  readonly compress: CompressBlock | undefined;
+  readonly compress: CompressBlocks | undefined;
 }
 
 const readBytes = 1024 * 1024;

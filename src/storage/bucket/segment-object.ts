@@ -15,7 +15,7 @@ import { crc32 } from "node:zlib";
 import { present } from "../../common/assert.js";
 import { batchesIn } from "../commit-log/compacted-frames.js";
 import { writeCompressed } from "../commit-log/compressed-file.js";
-import type { CompressBlock } from "../commit-log/compressed-file.js";
+import type { CompressBlocks } from "../commit-log/compressed-file.js";
 import type { RemoteIndex, TimeMark } from "../commit-log/eviction/remote-segments.js";
 import type { StoredSegment } from "../commit-log/segment-ref.js";
 import type { SegmentRef } from "../commit-log/segment.js";
@@ -38,7 +38,7 @@ export interface SegmentSource {
   /** Undefined if the log has no index by key. */
   readonly keyWidth: KeyWidth | undefined;
   /** Without it, the object has the plain bytes. */
-  readonly compress: CompressBlock | undefined;
+  readonly compress: CompressBlocks | undefined;
   /** Awaited between steps, with the work that was done in the units of `WorkBudget`. */
   readonly pause: (work: number) => Promise<void>;
 }
@@ -131,7 +131,7 @@ export function decodeIndex(ref: SegmentRef, part: Buffer): RemoteIndex | undefi
   return index && { index, marks };
 }
 
-async function compressed(plain: Buffer, compress: CompressBlock): Promise<Buffer[]> {
+async function compressed(plain: Buffer, compress: CompressBlocks): Promise<Buffer[]> {
   const parts: Buffer[] = [];
   const memory: Pick<DiskFile, "write" | "sync"> = {
     write: (position, buffers, done) => {

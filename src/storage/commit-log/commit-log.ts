@@ -35,7 +35,7 @@ import { removeIfThere } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "../frame.js";
 import { emptyCompactedBody, spanMax } from "./compacted-frames.js";
-import type { CompressBlock } from "./compressed-file.js";
+import type { CompressBlocks } from "./compressed-file.js";
 import { EvictedSegments } from "./eviction/evicted-segments.js";
 import type { RemoteSegments } from "./eviction/remote-segments.js";
 import { isRewrittenIn, segmentWith } from "./obsolete-files.js";
@@ -90,7 +90,7 @@ export interface CommitLogOptions extends WriteBehindOptions {
    * Compresses the output when compressed segments are rewritten. Without it, the output is
    * uncompressed.
    */
-  readonly compress?: CompressBlock | undefined;
+  readonly compress?: CompressBlocks | undefined;
   /** Reads evicted segments from the bucket. */
   readonly remote?: RemoteSegments | undefined;
   /**

@@ -41,18 +41,18 @@ export const blockBytes = 32 * 1024;
 const largeBlockBytes = 4 * blockBytes;
 /** Small blocks are used unless their output is larger than that of large blocks by this factor. */
 const growthMax = 1.15;
-/** Maximum plain bytes that are decompressed in one turn of the event loop. */
+/** Maximum plain bytes that are compressed in one step, or decompressed in one turn. */
 const bytesAtOnce = 1024 * 1024;
 /** Readers ask for overlapping ranges, so each open file keeps its last few blocks. */
 const cachedBytesMax = 768 * 1024;
 /** Sync after this many bytes, because one large sync would delay the syncs of the Raft log. */
 const syncBytes = 4 * 1024 * 1024;
 
-/** Compresses a block, and makes sure that the result gives the same bytes back. */
-export type CompressBlock = (plain: Buffer) => Promise<Buffer>;
+/** Compresses each block by itself, and makes sure that the result gives the same bytes back. */
+export type CompressBlocks = (blocks: readonly Buffer[]) => Promise<Buffer[]>;
 
 /** Sizes the output buffer for the whole result, so a block needs one trip to the thread pool. */
-function optionsFor(plainBytes: number): BrotliOptions {
+export function brotliOptionsFor(plainBytes: number): BrotliOptions {
   return {
     chunkSize: plainBytes + 1024,
     params: {
@@ -64,17 +64,21 @@ function optionsFor(plainBytes: number): BrotliOptions {
   };
 }
 
-/** Works in Node's thread pool. */
-export const compressInPool: CompressBlock = async (plain) => {
-  const stored = await promisify(brotliCompress)(plain, optionsFor(plain.length));
-  const again = await promisify(brotliDecompress)(stored, { chunkSize: plain.length + 1024 });
-  assert(again.equals(plain), "a compressed block gives its bytes back");
-  return stored;
+/** Works in Node's thread pool, on one block at a time, because syncs need the pool too. */
+export const compressInPool: CompressBlocks = async (blocks) => {
+  const results: Buffer[] = [];
+  for (const plain of blocks) {
+    const stored = await promisify(brotliCompress)(plain, brotliOptionsFor(plain.length));
+    const again = await promisify(brotliDecompress)(stored, { chunkSize: plain.length + 1024 });
+    assert(again.equals(plain), "a compressed block gives its bytes back");
+    results.push(stored);
+  }
+  return results;
 };
 
 /** For simulations, in which nothing may depend on other threads. */
-export const compressAtOnce: CompressBlock = async (plain) =>
-  Promise.resolve(brotliCompressSync(plain, optionsFor(plain.length)));
+export const compressAtOnce: CompressBlocks = async (blocks) =>
+  Promise.resolve(blocks.map((plain) => brotliCompressSync(plain, brotliOptionsFor(plain.length))));
 
 function tableEnd(blockCount: number): number {
   return headerBytes + blockCount * rowBytes;
@@ -84,24 +88,23 @@ export interface CompressedSource {
   readonly bytes: number;
   /** Called for consecutive ranges of the plain bytes. */
   readonly read: (position: number, bytes: number) => Promise<Buffer>;
-  readonly compress: CompressBlock;
+  readonly compress: CompressBlocks;
 }
 
-async function blocksOf(plain: Buffer, size: number, compress: CompressBlock): Promise<Buffer[]> {
+function blocksOf(plain: Buffer, size: number): Buffer[] {
   const blocks: Buffer[] = [];
-  for (let at = 0; at < plain.length; at += size)
-    blocks.push(await compress(plain.subarray(at, at + size)));
+  for (let at = 0; at < plain.length; at += size) blocks.push(plain.subarray(at, at + size));
   return blocks;
 }
 
 /** Chooses a segment's block size by compressing its start with both sizes. */
 async function chooseBlocks(
   start: Buffer,
-  compress: CompressBlock,
+  compress: CompressBlocks,
 ): Promise<{ readonly size: number; readonly blocks: Buffer[] }> {
-  const small = { size: blockBytes, blocks: await blocksOf(start, blockBytes, compress) };
+  const small = { size: blockBytes, blocks: await compress(blocksOf(start, blockBytes)) };
   if (small.blocks.length <= 1) return small;
-  const large = await compress(start);
+  const large = present((await compress([start]))[0], "each block has a result");
   const smallBytes = small.blocks.reduce((sum, { length }) => sum + length + rowBytes, 0);
   return smallBytes <= growthMax * large.length
     ? small
@@ -117,14 +120,15 @@ export async function writeCompressed(
   source: CompressedSource,
 ): Promise<number> {
   const { bytes, read, compress } = source;
+  const stepAt = (from: number): number => (from === 0 ? largeBlockBytes : bytesAtOnce);
   const readAt = async (from: number): Promise<Buffer> =>
-    read(from, Math.min(largeBlockBytes, bytes - from));
+    read(from, Math.min(stepAt(from), bytes - from));
   const first = await chooseBlocks(bytes === 0 ? Buffer.alloc(0) : await readAt(0), compress);
   const head = Buffer.alloc(tableEnd(Math.ceil(bytes / first.size)) + 4);
   let [position, syncedTo, rowAt] = [head.length, 0, headerBytes];
-  for (let from = 0; from < bytes; from += largeBlockBytes) {
+  for (let from = 0; from < bytes; from += stepAt(from)) {
     const blocks =
-      from === 0 ? first.blocks : await blocksOf(await readAt(from), first.size, compress);
+      from === 0 ? first.blocks : await compress(blocksOf(await readAt(from), first.size));
     await writeAll(tempFile, position, ...blocks);
     for (const stored of blocks) {
       position += stored.length;

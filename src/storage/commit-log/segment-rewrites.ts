@@ -18,7 +18,7 @@ import type { Disk, DiskFile } from "../disk/disk.js";
 import { EntryError } from "../entry-error.js";
 import { CompactedFrames, removedBy } from "./compacted-frames.js";
 import { writeCompressed } from "./compressed-file.js";
-import type { CompressBlock, CompressedSource } from "./compressed-file.js";
+import type { CompressBlocks, CompressedSource } from "./compressed-file.js";
 import { salvageRewrite } from "./failed-rewrite.js";
 import { salvagedBatches } from "./salvage.js";
 import type { StoredSegment } from "./segment-ref.js";
@@ -52,7 +52,7 @@ export interface SegmentRewritesParts {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly options: Pick<WriteBehindOptions, "directory" | "syncBytes" | "fullRetryMs"> & {
-    readonly compress?: CompressBlock | undefined;
+    readonly compress?: CompressBlocks | undefined;
     readonly keepsRemains?: () => boolean;
   };
   readonly load: WriteLoad;
@@ -257,15 +257,19 @@ async function writeChunksCompressed(
 ): Promise<void> {
   let rest = Buffer.alloc(0);
   const read = async (_position: number, bytes: number): Promise<Buffer> => {
-    // This reads beyond the block, so that the last call reaches the end of the chunks.
-    while (rest.length <= bytes) {
+    const parts: Buffer[] = [rest];
+    // This reads beyond the range, so that the last call reaches the end of the chunks.
+    for (let length = rest.length; length <= bytes;) {
       const next = await chunks.next();
       if (next.done === true) break;
-      rest = Buffer.concat([rest, ...next.value]);
+      for (const part of next.value) {
+        parts.push(part);
+        length += part.length;
+      }
     }
-    const block = rest.subarray(0, bytes);
-    rest = rest.subarray(bytes);
-    return block;
+    const joined = parts.length === 1 ? rest : Buffer.concat(parts);
+    rest = joined.subarray(bytes);
+    return joined.subarray(0, bytes);
   };
   try {
     await writeCompressed(file, { ...source, read });

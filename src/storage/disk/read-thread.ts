@@ -10,9 +10,10 @@
  * Invariant: the shared memory belongs to the thread from a request until its answer. What it
  * reads after its time limit is never used, because a descriptor may mean another file by then.
  */
-import { Worker } from "node:worker_threads";
+import type { Worker } from "node:worker_threads";
 
 import type { Clock } from "../../common/clock.js";
+import { startHelperThread } from "../helper-thread.js";
 
 interface SmallRead {
   readonly descriptor: number;
@@ -50,9 +51,7 @@ const program = `
 type Thread = Pick<Worker, "on" | "postMessage" | "ref" | "unref">;
 
 function startThread(memory: Uint8Array): Thread {
-  // It loads none of the program's hooks, and leaves the program's output alone.
-  const apart = { execArgv: [], env: {}, stdout: true, stderr: true };
-  return new Worker(program, { eval: true, workerData: memory, ...apart });
+  return startHelperThread(program, { workerData: memory });
 }
 
 export class ReadThread {

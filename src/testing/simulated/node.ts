@@ -206,7 +206,7 @@ export class SimulatedNode {
       resolve: async (address) => Promise.resolve([address]),
       clock: process,
       budget: new WorkBudget(process),
-      compressBlock: compressAtOnce,
+      compressBlocks: compressAtOnce,
       observer: this.#parts.observer ?? silentObserver,
       membershipLookMs: this.#parts.membershipLookMs ?? membershipLookMs,
       limits: this.#parts.limits ?? {},

@@ -136,23 +136,45 @@ await worker.close();
 await node.close();
 `;
 
+/** Prints whether the compression thread has answered, because its fallback is silent. */
+const embeddedCompression = `
+import { Worker } from "node:worker_threads";
+import { startNode } from "proglog";
+
+const { postMessage } = Worker.prototype;
+const answered = new Promise((resolve) => {
+  Worker.prototype.postMessage = function (...args) {
+    this.once("message", resolve);
+    return postMessage.apply(this, args);
+  };
+});
+const freePorts = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+const storage = { dataDir: "proglog-data/" + process.pid, segmentBytes: 2 ** 20, compress: true };
+const node = await startNode({ ...storage, ...freePorts });
+for (let count = 0; count < 4; count += 1) await node.client.produce("x".repeat(900_000));
+console.log((await answered).sizes.length, "blocks");
+await node.close();
+`;
+
 test.each([
   ["pnpm", ["node"]],
   ["yarn", ["yarn node"]],
   ["bun", ["bun", "deno run -A"]],
 ])(
-  "a queue on an embedded node runs after an install with %s, on %j",
+  "an embedded node runs a queue and compresses after an install with %s, on %j",
   async (manager, runtimes) => {
     const sh = await (shell ??= shellWithTools(join(directory, "cache")));
     const place = join(directory, manager);
     cpSync(tarball, join(place, basename(tarball)));
     writeFileSync(join(place, "package.json"), "{}");
     writeFileSync(join(place, "queue.mjs"), embeddedQueue);
+    writeFileSync(join(place, "compress.mjs"), embeddedCompression);
     const guide = read("docs/guide/install.md");
     await sh(place, new RegExp(`^${manager} add .*`, "m").exec(guide)?.[0] ?? "false");
     expect(await sh(place, `${manager} proglog --version`)).toMatch(/^\d+\.\d+\.\d+/m);
     for (const runtime of runtimes) {
       expect(await sh(place, `${runtime} queue.mjs`)).toBe("send a mail to ada@example.com\n");
+      expect(await sh(place, `${runtime} compress.mjs`)).toBe("4 blocks\n");
     }
   },
   installTimeoutMs,

@@ -3,7 +3,11 @@ import { expect, test } from "vitest";
 
 import { peerMessageBytesMax } from "../../../../src/agent/node-core.js";
 import { httpOptions } from "../../../../src/agent/options/gateway-options.js";
-import { containerMemoryBytes, rpcMemoryOf } from "../../../../src/agent/options/memory.js";
+import {
+  containerMemoryBytes,
+  hasCompressionThread,
+  rpcMemoryOf,
+} from "../../../../src/agent/options/memory.js";
 import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
 import { resolveHttpOptions } from "../../../../src/http/options.js";
 
@@ -49,3 +53,17 @@ test("a limit beyond the machine's memory isn't one, and a tiny one counts as th
   const found = [0, 2 ** 64, 100 * mebibyte].map((limit) => containerMemoryBytes(limit));
   expect(found).toEqual([0, 0, 256 * mebibyte]);
 });
+
+test.each([
+  ["0", "false", false, 64],
+  ["0", "true", true, 64],
+  ["512MiB", "true", true, 12],
+  ["511MiB", "true", false, 16],
+])(
+  "with %s and --compress=%s, memory is set aside for a thread: %s",
+  (bytes, compress, has, pending) => {
+    const options = inContainer({ "memory-bytes": bytes, compress });
+    expect(hasCompressionThread(options)).toBe(has);
+    expect(options.pendingBytesMax).toBe(pending * mebibyte);
+  },
+);
