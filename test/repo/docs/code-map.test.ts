@@ -1,4 +1,4 @@
-/** The code map and the page on segments name files, functions and classes that exist. */
+/** The pages that lead through the code name files, functions and classes that exist. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 
@@ -7,7 +7,13 @@ import { expect, test } from "vitest";
 
 import { read, root } from "../tidy/tree.js";
 
-const codeMap = read("docs/internals/code-map.md") + read("docs/internals/segments.md");
+const pages = ["src/README.md", "docs/internals/code-map.md", "docs/internals/segments.md"];
+const codeMap = pages.map(read).join("\n");
+
+/** Finds a path that starts at src or at the root, and returns it relative to the root. */
+function locate(path: string): string | undefined {
+  return [`src/${path}`, path].find((candidate) => existsSync(join(root, candidate)));
+}
 
 /** Names of everything that a file declares, without the # of private members. */
 function declaredIn(path: string): Set<string> {
@@ -30,15 +36,15 @@ test("every name in the code map exists", () => {
   const places = [...codeMap.matchAll(/`([a-z-]+\/[a-z/-]+\.ts)#(\w+)`/g)];
   expect(places.length).toBeGreaterThan(30);
   const missing = places.filter(([, path = "", name = ""]) => {
-    return !existsSync(join(root, "src", path)) || !declaredIn(`src/${path}`).has(name);
+    const file = locate(path);
+    return file === undefined || !declaredIn(file).has(name);
   });
   expect(missing.map(([place]) => place)).toEqual([]);
 });
 
 test("every path in the code map exists", () => {
   const paths = [...codeMap.matchAll(/`([a-z][\w-]*\/[\w./-]*)`/g)].map(([, path = ""]) => path);
-  const missing = paths.filter(
-    (path) => !existsSync(join(root, "src", path)) && !existsSync(join(root, path)),
-  );
+  // An entry point of the package only looks like a path.
+  const missing = paths.filter((path) => path !== "proglog/testing" && locate(path) === undefined);
   expect(missing).toEqual([]);
 });

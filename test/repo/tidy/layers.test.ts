@@ -19,8 +19,8 @@ describe("src", () => {
   });
 });
 
-test("docs/internals/architecture.md lists each module with its layer", () => {
-  const rows = rowsUnder("docs/internals/architecture.md", "Layer", "Module", "Purpose");
+test("src/README.md lists each module with its layer", () => {
+  const rows = rowsUnder("src/README.md", "Layer", "Module", "Purpose");
   const listed = rows.map(([layer, module]) => [codeIn(module), Number(layer)]);
   expect(Object.fromEntries(listed)).toEqual(layers);
 });
