@@ -60,7 +60,11 @@ export function progressOf(shown: unknown): number | undefined {
 export interface HttpConsumedRecord extends HttpRecord {
   /** True if it was appended as JSON. */
   readonly isJson: boolean;
-  /** Returns the value as UTF-8 text. */
+  /**
+   * Returns the value as UTF-8 text. A value that was appended as JSON is parsed and serialized
+   * again, so integers beyond 2^53 are rounded, and `1.0` becomes `1`. To keep all digits, store
+   * such numbers as strings, or read with `Client`.
+   */
   text(): string;
   /** Parses the value as JSON, even if it was appended as text. @throws SyntaxError */
   json(): unknown;
