@@ -16,6 +16,8 @@ COPY package.json package-lock.json .npmrc ./
 RUN npm ci --ignore-scripts
 COPY tsconfig.json tsconfig.build.json ./
 COPY scripts/build.ts scripts/
+COPY scripts/codegen scripts/codegen
+COPY proto/descriptors.binpb proto/
 COPY src src
 RUN npm run build
 

@@ -26,6 +26,8 @@ import { basename, join, posix, resolve } from "node:path";
 import { build, transform } from "esbuild";
 import type { BuildOptions, Metafile, Plugin } from "esbuild";
 
+import "./codegen/generate.js";
+
 interface Manifest {
   readonly name: string;
   readonly version: string;

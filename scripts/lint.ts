@@ -1,10 +1,11 @@
 /**
- * `npm run lint` runs every check that needs no test, and changes nothing. It goes on after a
- * failure, so that one run shows all findings. `npm run fix` corrects what a program can correct.
+ * `npm run lint` runs every check that needs no test, and changes no committed file. It goes on
+ * after a failure, so that one run shows all findings. `npm run fix` corrects what a program can.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 
+import "./codegen/generate.js";
 import { useTools } from "./tools.js";
 
 const checks = [

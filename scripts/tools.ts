@@ -4,7 +4,7 @@ import { delimiter, join } from "node:path";
 import { installOnDemand } from "../test/support/on-demand.js";
 
 /**
- * Puts the tools and ts-proto first in the path of the programs that this process starts.
+ * Puts the tools and those of package.json first in the path of the programs that this one starts.
  *
  * @returns Their `node_modules`.
  */

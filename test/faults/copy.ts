@@ -12,7 +12,15 @@ import { withEdits } from "../simulation/mutants/mutant.js";
 import type { Edit } from "../simulation/mutants/mutant.js";
 
 const root = join(import.meta.dirname, "../..");
-const needed = ["package.json", "tsconfig.json", "bin", "src", "scripts/build.ts"];
+const needed = [
+  "package.json",
+  "tsconfig.json",
+  "bin",
+  "proto",
+  "src",
+  "scripts/build.ts",
+  "scripts/codegen",
+];
 
 /** @returns The directory of the built copy, in the temporary directory. */
 export async function buildCopy(edits: readonly Edit[]): Promise<string> {

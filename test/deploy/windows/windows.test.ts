@@ -14,10 +14,20 @@ import { skipWithout } from "../../support/needs.js";
 import { Wine, wineLack } from "./wine.js";
 
 const noRegistry = /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/;
-const sources = ["bin", "scripts", "src", "package.json", "tsconfig.json", "tsconfig.build.json"];
+const sources = [
+  "bin",
+  "proto",
+  "scripts",
+  "src",
+  "package.json",
+  "tsconfig.json",
+  "tsconfig.build.json",
+];
 
 function copyProject(project: string): void {
   for (const name of sources) cpSync(join(root, name), join(project, name), { recursive: true });
+  // A fresh clone has no generated code.
+  rmSync(join(project, "src", "gen"), { recursive: true, force: true });
   symlinkSync(join(root, "node_modules"), join(project, "node_modules"));
   cpSync(join(import.meta.dirname, "program.mjs"), join(project, "program.mjs"));
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { bundled as bundledForBrowsers } from "../../../scripts/dashboard.js";
+import { bundled as bundledForBrowsers } from "../../../scripts/codegen/dashboard.js";
 import { read, root } from "../../repo/tidy/tree.js";
 
 interface Manifest {
@@ -29,7 +29,8 @@ function bundled(except?: string): string[] {
   return [...new Set(found)];
 }
 
-const inDashboard = bundledForBrowsers("main.tsx").packages.map((name) => `node_modules/${name}`);
+const dashboard = await bundledForBrowsers("main.tsx");
+const inDashboard = dashboard.packages.map((name) => `node_modules/${name}`);
 const directories = [...bundled(), ...inDashboard];
 
 test("packages that read from the network are dependencies, and no dependency is bundled", () => {

@@ -10,7 +10,7 @@ import { gzipSync } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
-import { assetsModule } from "../../../scripts/dashboard.js";
+import { assetsModule } from "../../../scripts/codegen/dashboard.js";
 import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
 import { queueDefaults } from "../../../src/common/api/queue-settings.js";
 import { dashboardOf, healthOf } from "../../../src/dashboard/data/cluster-health.js";
@@ -36,8 +36,8 @@ const sources = filesUnder("src/dashboard").filter((path) => !path.endsWith(".js
 const page = dashboardAssets["index.html"] ?? "";
 
 describe("the dashboard's files", () => {
-  test("are up to date; if not, run `npm run gen`", () => {
-    expect(read("src/gen/dashboard-assets.ts") === assetsModule()).toBe(true);
+  test("are up to date; if not, run `npm run build`", async () => {
+    expect(read("src/gen/dashboard-assets.ts") === (await assetsModule())).toBe(true);
   });
 
   test("have scripts that pass type checks", { timeout: 120_000 }, async () => {

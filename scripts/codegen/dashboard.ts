@@ -2,44 +2,34 @@
  * Makes src/gen/dashboard-assets.ts, which has the dashboard's files as text.
  *
  * The build only compiles TypeScript, so the files that browsers get must be in a module. They are
- * bundled and minified. After a change in src/dashboard, run
- * `npm run gen`; a test fails until then.
+ * bundled and minified.
  */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
-import { buildSync } from "esbuild";
+import { build } from "esbuild";
 
-const root = resolve(import.meta.dirname, "..");
-const sources = join(root, "src/dashboard");
-/** The module, relative to the root of the project. */
-export const assetsPath = "src/gen/dashboard-assets.ts";
+const sources = resolve(import.meta.dirname, "../../src/dashboard");
 
 /** The first line also has the file's name, and must still fit into 100 columns. */
 const lineLengthMax = 76;
 
 const head = `/**
- * The dashboard's files as browsers get them, by name. scripts/dashboard.ts generates this module
+ * The dashboard's files as browsers get them, by name. scripts/codegen generates this module
  * from src/dashboard.
  */
 
 export const dashboardAssets: Readonly<Record<string, string>> = {
 `;
 
-/** The files that nodes serve, and how each is made. main.js includes the other modules. */
-const served: Readonly<Record<string, () => string>> = {
-  "dashboard.css": () => bundled("dashboard.css").text,
-  "icon.svg": () => withoutIndentation("icon.svg"),
-  "index.html": () => withoutIndentation("index.html"),
-  "main.js": () => bundled("main.tsx").text,
-};
-
 const notice =
   "/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of proglog. */";
 
 /** A source file with everything that it imports, and the names of the packages among that. */
-export function bundled(name: string): { readonly text: string; readonly packages: string[] } {
-  const { outputFiles, metafile } = buildSync({
+export async function bundled(
+  name: string,
+): Promise<{ readonly text: string; readonly packages: string[] }> {
+  const { outputFiles, metafile } = await build({
     entryPoints: [join(sources, name)],
     bundle: true,
     format: "esm",
@@ -76,9 +66,13 @@ function literal(text: string): string {
 }
 
 /** The text of the module. */
-export function assetsModule(): string {
-  const entries = Object.entries(served).map(
-    ([name, make]) => `  "${name}": ${literal(make())},\n`,
-  );
+export async function assetsModule(): Promise<string> {
+  const served = {
+    "dashboard.css": (await bundled("dashboard.css")).text,
+    "icon.svg": withoutIndentation("icon.svg"),
+    "index.html": withoutIndentation("index.html"),
+    "main.js": (await bundled("main.tsx")).text,
+  };
+  const entries = Object.entries(served).map(([name, text]) => `  "${name}": ${literal(text)},\n`);
   return `${head}${entries.join("")}};\n`;
 }
