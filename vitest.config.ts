@@ -1,7 +1,8 @@
 /**
- * How the tests run. Their folder says what they test, and a suite says when and how they run.
+ * How the tests run. A file's folder says what it tests, its suite has its settings, and its stage
+ * says which command runs it (docs/internals/testing.md).
  *
- * docs/internals/testing.md says what each suite has, and which command runs it.
+ * Add a suite only for tests that need other settings.
  */
 import { join } from "node:path";
 
@@ -56,11 +57,18 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+/** `npm test` runs the first stage, `.ci/run` the first two, and `.ci/run --all` all three. */
+export const stages = ["quick", "usual", "slow"] as const;
+type Stage = (typeof stages)[number];
+
+/** Without this variable, the files of all stages run. */
+const chosenStage = process.env["PROGLOG_TEST_STAGE"];
+
 interface Suite {
   /** Groups run one after the other. The files of a group share its workers. */
   readonly group: number;
-  /** Patterns of files under test/. A file belongs to the first suite that matches it. */
-  readonly files: readonly string[];
+  /** Patterns of files under test/. The first one that matches decides a file's suite and stage. */
+  readonly files: Readonly<Partial<Record<Stage, readonly string[]>>>;
   /** It ends a test that hangs. A busy machine must never reach it. */
   readonly timeoutMs: number;
   /**
@@ -89,7 +97,7 @@ const allVersions = {
 /** Nodes and clients use TLS (test/support/cluster/secrets.ts). */
 const clusterVariables = { ...allVersions, PROGLOG_TEST_TLS: "yes" };
 
-/** `kills`, `core`, `soak` and `hosts` write to a real disk. The others keep files in memory. */
+/** `core`, `soak` and `hosts` write to a real disk. The others keep files in memory. */
 const memory = memoryDirectory();
 const inMemory = memory === undefined ? {} : { TMPDIR: memory };
 
@@ -112,69 +120,96 @@ const collectorFlags = [
   ...(process.env["PROGLOG_FUZZ_SECONDS"] === undefined ? rareCollections : []),
 ];
 
-function e2e(...files: string[]): Suite {
-  return {
-    group: 2,
-    files,
-    timeoutMs: 180_000,
-    workers: 3,
-    sharesProcesses: true,
-    env: { ...inMemory, ...allVersions, PROGLOG_TEST_THRIFTY: "yes" },
-  };
-}
-
-function lengthy(files: readonly string[]): Suite {
-  return { group: 0, files, timeoutMs: 900_000, workers: 3, sharesProcesses: true };
-}
-
 const suites: Readonly<Record<string, Suite>> = {
-  failover: { group: 3, files: ["e2e/core/failover.timed"], timeoutMs: 180_000, workers: 1 },
-  timed: { group: 3, files: ["**/*.timed"], timeoutMs: 180_000, workers: 1 },
+  timed: {
+    group: 3,
+    files: { usual: ["e2e/core/failover.timed"], slow: ["**/*.timed"] },
+    timeoutMs: 180_000,
+    workers: 1,
+  },
   // It needs one processor and no clock, so it runs while containers wait.
-  seeds: { group: 5, files: ["simulation/seeds"], timeoutMs: 1_200_000, workers: 3 },
+  seeds: { group: 5, files: { slow: ["simulation/seeds"] }, timeoutMs: 1_200_000, workers: 3 },
   // It measures no time, so it also runs while containers wait.
   random: {
     group: 5,
-    files: ["e2e/random-user/*"],
+    files: { slow: ["e2e/random-user/*"] },
     timeoutMs: 180_000,
     workers: 3,
     env: { ...inMemory, ...allVersions },
   },
-  alerts: e2e("deploy/monitoring/alerts", "deploy/monitoring/disk-forecast"),
-  restores: lengthy(
-    lengthyTests().filter((name) => /^unit\/(restore|service\/bucket)\//.test(name)),
-  ),
-  lengthy: lengthy(lengthyTests()),
-  simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000, workers: 3 },
-  soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
-  kills: { group: 1, files: ["e2e/core/sigkill"], timeoutMs: 180_000, env: clusterVariables },
-  core: { group: 1, files: ["e2e/core/**/*"], timeoutMs: 180_000, env: clusterVariables },
-  package: e2e("e2e/package/*"),
-  browser: e2e("e2e/dashboard/*"),
-  backups: e2e("e2e/bucket/*", "e2e/backup/*"),
-  members: e2e("e2e/membership/*", "e2e/infrastructure/region"),
-  documents: e2e("e2e/documents/*"),
-  kafka: e2e("e2e/kafka/*"),
-  commands: e2e("e2e/commands/*"),
-  security: e2e("e2e/security/*"),
-  features: e2e("e2e/damage/*", "e2e/errors/*", "e2e/logs/*", "e2e/clients/nginx"),
-  e2e: e2e("e2e/**/*"),
-  hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000, env: {} },
+  lengthy: {
+    group: 0,
+    files: {
+      slow: lengthyTests().filter((name) => /^unit\/(restore|service\/bucket)\//.test(name)),
+      usual: lengthyTests(),
+    },
+    timeoutMs: 900_000,
+    workers: 3,
+    sharesProcesses: true,
+  },
+  simulation: { group: 0, files: { quick: ["simulation/*"] }, timeoutMs: 900_000, workers: 3 },
+  soak: {
+    group: 4,
+    files: { usual: ["e2e/core/soak"] },
+    timeoutMs: 180_000,
+    env: clusterVariables,
+  },
+  core: {
+    group: 1,
+    files: { quick: ["e2e/core/sigkill"], usual: ["e2e/core/**/*"] },
+    timeoutMs: 180_000,
+    env: clusterVariables,
+  },
+  e2e: {
+    group: 2,
+    files: {
+      slow: [
+        "e2e/{backup,bucket,commands,damage,dashboard,documents}/*",
+        "e2e/{errors,kafka,logs,membership,package,security}/*",
+        "e2e/clients/nginx",
+        "e2e/infrastructure/region",
+        "deploy/monitoring/{alerts,disk-forecast}",
+      ],
+      usual: ["e2e/**/*"],
+    },
+    timeoutMs: 180_000,
+    workers: 3,
+    sharesProcesses: true,
+    env: { ...inMemory, ...allVersions, PROGLOG_TEST_THRIFTY: "yes" },
+  },
+  hosts: { group: 4, files: { slow: ["deploy/hosts/*"] }, timeoutMs: 180_000, env: {} },
   // Each file has its own Docker engine.
-  compose: { group: 5, files: ["deploy/compose/*"], timeoutMs: 300_000, workers: 3 },
-  k8s: {
+  containers: {
     group: 5,
-    files: ["deploy/k8s/*"],
+    files: { slow: ["deploy/{compose,k8s}/*"] },
     timeoutMs: 300_000,
     workers: 3,
     setup: "test/deploy/k8s/setup.ts",
   },
-  windows: { group: 5, files: ["deploy/windows/*"], timeoutMs: 900_000, workers: 3 },
-  unit: { group: 0, files: ["**/*"], timeoutMs: 120_000, workers: 3, sharesProcesses: true },
+  windows: { group: 5, files: { slow: ["deploy/windows/*"] }, timeoutMs: 900_000, workers: 3 },
+  unit: {
+    group: 0,
+    files: { quick: ["**/*"] },
+    timeoutMs: 120_000,
+    workers: 3,
+    sharesProcesses: true,
+  },
 };
 
-function patternsOf({ files }: Suite): string[] {
-  return files.map((pattern) => `test/${pattern}.test.ts`);
+/** All patterns, in the order in which they are matched. */
+const patterns = Object.values(suites).flatMap((suite) =>
+  Object.entries(suite.files).flatMap(([stage, names]) =>
+    names.map((name) => ({ suite, stage, glob: `test/${name}.test.ts` })),
+  ),
+);
+
+/** A suite's files in the chosen stage. */
+function filesOf(suite: Suite): { include: string[]; exclude: string[] } {
+  const own = patterns.filter(
+    (one) => one.suite === suite && one.stage === (chosenStage ?? one.stage),
+  );
+  const earlier = own[0] === undefined ? [] : patterns.slice(0, patterns.indexOf(own[0]));
+  return { include: own.map(({ glob }) => glob), exclude: earlier.map(({ glob }) => glob) };
 }
 
 export default defineConfig({
@@ -202,12 +237,11 @@ export default defineConfig({
       reporter: [["text", { skipFull: true }], "html", "json"],
       reportOnFailure: true,
     },
-    projects: Object.entries(suites).map(([name, suite], place) => ({
+    projects: Object.entries(suites).map(([name, suite]) => ({
       extends: true as const,
       test: {
         name,
-        include: patternsOf(suite),
-        exclude: Object.values(suites).slice(0, place).flatMap(patternsOf),
+        ...filesOf(suite),
         maxWorkers: suite.workers ?? processorCount,
         isolate: suite.sharesProcesses !== true,
         execArgv: suite.group === 0 ? collectorFlags : [],

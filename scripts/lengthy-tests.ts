@@ -15,8 +15,10 @@ const quickMsMax = 1000;
 const alwaysQuick = new Set([
   "formats/open",
   "formats/priorities",
+  "repo/tidy/layers",
   "simulation/families",
   "unit/http/append",
+  "unit/membership/formation",
   "unit/replica/replica",
   "unit/storage/commit-log/commit-log",
   "unit/storage/raft-log/raft-log",

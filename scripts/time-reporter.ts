@@ -16,7 +16,7 @@ const isSorting = process.env["PROGLOG_SORT_TESTS"] !== undefined;
 const slowFileCount = isSorting ? Infinity : 20;
 /** The suites whose files are sorted by their cost. */
 const sortedSuites = new Set(["unit", "simulation", "lengthy"]);
-const restHint = "These were the quick tests. `npm run test:all` runs the rest too.";
+const restHint = "These were the quick tests. `.ci/run --all` runs the rest too.";
 
 interface Moment {
   readonly atMs: number;

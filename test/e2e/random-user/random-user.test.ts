@@ -20,7 +20,7 @@ const seconds = Number(process.env["PROGLOG_RANDOM_SECONDS"] ?? 30);
 const syncMs = Number(process.env["PROGLOG_RANDOM_SYNC_MS"] ?? 0);
 const replay =
   `PROGLOG_RANDOM_SEED=${seed} PROGLOG_RANDOM_SECONDS=${seconds} ` +
-  `PROGLOG_RANDOM_SYNC_MS=${syncMs} npx vitest run --project random`;
+  `PROGLOG_RANDOM_SYNC_MS=${syncMs} npx vitest run test/e2e/random-user`;
 
 /** @returns The state that all members have. */
 async function expectEqualMembers(operator: Operator): Promise<State> {

@@ -8,7 +8,7 @@ import { join } from "node:path";
 
 import { describe, expect, test } from "vitest";
 
-import config from "../../../vitest.config.js";
+import config, { stages } from "../../../vitest.config.js";
 import { brokenLinks, isSourceTour, linksOf } from "./links.js";
 import { filesUnder, read, root, sourceFiles } from "./tree.js";
 
@@ -207,12 +207,13 @@ describe("the workflow", () => {
     if (existsSync(join(root, "README.md"))) expect(read("README.md")).toContain(command);
   });
 
-  test("runs each suite once with --all", () => {
-    const named = (path: string, pattern: RegExp): string[] =>
-      Array.from(read(path).matchAll(pattern), ([, names = ""]) => names.split(",")).flat();
-    const quick = named("package.json", /(?<="test": .*)--project (\w+)/g);
-    const later = named(".ci/run", /^(?:usual|slow)=(.*)$/gm);
-    const suites = config.test?.projects?.map((one) => (one as typeof config).test?.name);
-    expect([...quick, ...later].sort()).toEqual(suites?.sort());
+  test("runs each stage once with --all", () => {
+    const quick = read("package.json").match(/(?<="test": .*_STAGE=)\w+(?= vitest run")/g) ?? [];
+    const later = read(".ci/run").match(/(?<=_STAGE=)\w+(?= .*vitest run"$)/gm) ?? [];
+    expect([...quick, ...later]).toEqual(stages);
+  });
+
+  test("has at most twelve suites", () => {
+    expect(config.test?.projects?.length).toBeLessThanOrEqual(12);
   });
 });
