@@ -112,9 +112,11 @@ const restrictions: readonly Restriction[] = [
     allowedIn: within(
       "src/cli/",
       "src/client/grpc/consume/consumed-batch.ts",
+      "src/storage/helper-thread.ts",
       "src/storage/disk/read-thread.ts",
+      "src/storage/commit-log/compression-thread.ts",
     ),
-    reason: "a node's only thread is the one for small reads (ADR-0098)",
+    reason: "a node has threads only for small reads and compression (ADR-0098, ADR-0050)",
   },
   {
     imports: /^@grpc\//,

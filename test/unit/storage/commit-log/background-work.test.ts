@@ -37,7 +37,7 @@ test.each([
   await writeCompressed(file, {
     bytes: 8,
     read: async () => Buffer.alloc(8),
-    compress: async () => stored,
+    compress: async () => [stored],
   });
   await expect(new CompressedFile(file).read(0, 8)).rejects.toThrow(DamageError);
   await file.close();

@@ -114,7 +114,7 @@ test("records that only repeat over long distances keep large blocks", async () 
   const plain = Buffer.alloc(128 * 1024, appendOf(0, 150).records);
   const source = { bytes: plain.length, read: async () => plain, compress: compressAtOnce };
   const bytes = await writeCompressed(await quickDisk().create("draft"), source);
-  expect(bytes).toBeLessThan(1.2 * (await compressAtOnce(plain)).length);
+  expect(bytes).toBeLessThan(1.2 * Buffer.concat(await compressAtOnce([plain])).length);
 });
 
 test.each([250, 502, 1250])("damage in record %i is reported, and isn't served", async (offset) => {
