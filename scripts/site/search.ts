@@ -7,7 +7,7 @@
  */
 
 /** Pages for maintainers, source files, and pages that mostly repeat or list the others. */
-const leftOut = /^(files\/|test\/|docs\/(adr|internals)\/|CONTRIBUTING|(docs\/)?index\.md)/;
+const leftOut = /^(files\/|src\/|test\/|docs\/(adr|internals)\/|CONTRIBUTING|(docs\/)?index\.md)/;
 
 /** Drops filler words, and cuts endings, so that "retries" finds "retry" and "retrying". */
 function processTerm(word: string): string | null {
