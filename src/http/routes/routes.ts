@@ -6,6 +6,7 @@
 import { json } from "../openapi/description.js";
 import { openApiOf } from "../openapi/openapi.js";
 import { appendRoutes } from "./append-routes.js";
+import { atomicRoute } from "./atomic-routes.js";
 import { seriesRoute } from "./series-routes.js";
 import { clusterRoutes } from "./cluster-routes.js";
 import { cursorRoutes } from "./cursor-routes.js";
@@ -38,6 +39,7 @@ export const routes: readonly Route[] = [
   ...dashboardRoutes,
   ...readRoutes,
   ...appendRoutes,
+  atomicRoute,
   seriesRoute,
   ...outcomeRoutes,
   ...logRoutes,
