@@ -227,7 +227,7 @@ export class NodeCore {
   readonly bucket: NodeBucket;
   readonly tickets: Tickets;
   readonly catchUp: CatchUp;
-  readonly comparing: ConsistencyCheck;
+  readonly consistencyCheck: ConsistencyCheck;
   readonly cluster: Cluster;
   /** Runs an operation here, or relays it to the leader. */
   readonly call: Call<Context>;
@@ -310,11 +310,11 @@ export class NodeCore {
     this.tickets = new Tickets(replica);
     this.history = new MembershipHistory(parts.clock.wallNow());
     this.catchUp = this.#openCatchUp();
-    this.comparing = this.#openComparing(outvoted);
+    this.consistencyCheck = this.#openConsistencyCheck(outvoted);
     this.cluster = this.#openCluster(votes);
     const otherLeader = (): LeaderHint | undefined =>
       replica.isLeader ? undefined : leaderHint(replica);
-    const isOutvoted = (): boolean => replica.serving.isOutvoted;
+    const isOutvoted = (): boolean => replica.outvotedMembers.isOutvoted;
     this.call = nodeCall(this, { otherLeader, isOutvoted, peers: parts.peers });
     this.#membership = new OwnMembership({
       ...parts,
@@ -373,7 +373,7 @@ export class NodeCore {
     this.#autopilot.start();
     this.#leaderZone.start();
     this.#watch.start();
-    this.comparing.start();
+    this.consistencyCheck.start();
     this.#startRepair();
     this.#startRetention();
     this.bucket.start();
@@ -466,7 +466,7 @@ export class NodeCore {
     });
   }
 
-  #openComparing(outvoted: Difference | undefined): ConsistencyCheck {
+  #openConsistencyCheck(outvoted: Difference | undefined): ConsistencyCheck {
     const { replica, catchUp } = this;
     const { signal } = this.#stopping;
     const intervalMs = this.#parts.limits?.compareMs ?? compareMs;
@@ -525,7 +525,10 @@ export class NodeCore {
         limits: () => this.limits(),
         cleaning: () => this.cleaning.facts(),
         bucket: () => this.bucket.facts(),
-        differences: () => ({ state: this.comparing.difference, segment: this.#scrub?.mismatch }),
+        differences: () => ({
+          state: this.consistencyCheck.difference,
+          segment: this.#scrub?.mismatch,
+        }),
         promotionBlock: (id) => promotionBlock(replica.status(), id, options.voters),
       },
     });
@@ -621,7 +624,7 @@ export class NodeCore {
       onOutvoted: (segment, damage) => {
         repair.request(segment, damage, { isOutvoted: true });
       },
-      mayReplace: () => this.comparing.isUndisputed,
+      mayReplace: () => this.consistencyCheck.isUndisputed,
       onMismatch: () => {
         observer.segmentsDiffer();
       },
@@ -671,7 +674,7 @@ export class NodeCore {
     return this.#membership.leave();
   }
 
-  stopMembership(): void {
+  stopServices(): void {
     this.#autopilot.stop();
     this.cursors.close();
     this.queues.close();

@@ -384,7 +384,7 @@ class Node implements StartedNode {
     });
     this.#undo.push(async () => core.handOver());
     this.#undo.push(() => {
-      core.stopMembership();
+      core.stopServices();
     });
   }
 
@@ -566,7 +566,7 @@ class Node implements StartedNode {
     const { KafkaListener } = await import("../kafka/listener.js");
     const { replica, history } = core;
     const options = this.#options;
-    const isLeader = (): boolean => replica.isLeader && !replica.serving.isOutvoted;
+    const isLeader = (): boolean => replica.isLeader && !replica.outvotedMembers.isOutvoted;
     const listener = new KafkaListener({
       ...this.#ports,
       services: core,
@@ -585,7 +585,7 @@ class Node implements StartedNode {
       connectionsMax: this.#files.kafka,
       sharedBytes: memoryFor("kafka", options),
       isInTouch: () => isLeader() || core.cluster.readiness().ready,
-      isOutvoted: () => replica.serving.isOutvoted,
+      isOutvoted: () => replica.outvotedMembers.isOutvoted,
       electionTimeoutMs: options.electionTimeoutMs,
       logger: this.#logger,
       tracer: this.#tracer,

@@ -119,7 +119,7 @@ export class LeaderZone {
       ({ code, member }) => member?.id === id && blockingFindings.has(code),
     );
     if (found !== undefined) return `has the finding ${found.code}`;
-    const failure = replica.leadWatch.failureOf(id);
+    const failure = replica.leaderHealth.failureOf(id);
     return failure && "has recently failed as the leader";
   }
 

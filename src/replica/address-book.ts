@@ -86,7 +86,7 @@ export class AddressBook {
     );
   }
 
-  #follow(members: readonly Member[]): void {
+  #membersChanged(members: readonly Member[]): void {
     for (const { id, rpcAddr, httpAddr } of members) {
       const before = this.#listed.get(id);
       const isSame = before?.rpcAddr === rpcAddr && before.httpAddr === httpAddr;
@@ -102,7 +102,7 @@ export class AddressBook {
    */
   peers(members: readonly Member[]): Member[] {
     const ids = new Set(members.map((member) => member.id));
-    this.#follow(members);
+    this.#membersChanged(members);
     const nonMembers = [...this.#heard.values()].filter((member) => !ids.has(member.id));
     const dropped = nonMembers.slice(0, -nonMemberCountMax);
     for (const { id } of dropped) {

@@ -179,7 +179,7 @@ export class Checkpointer {
     const { logs, raftLog, checkpoints } = this.#parts;
     await logs.sync();
     await this.#parts.whenDurable(checkpoint.appliedIndex);
-    const raftFile = raftLog.places.at(checkpoint.appliedIndex)?.sequence;
+    const raftFile = raftLog.locations.at(checkpoint.appliedIndex)?.sequence;
     await checkpoints.save({ ...checkpoint, raftFile });
     this.#saved = checkpoint;
   }

@@ -21,7 +21,7 @@ export class LeaderTasks {
 
   /** @returns A function that ends the work permanently. */
   add(work: LeaderWork): () => void {
-    this.follow();
+    this.checkTerm();
     this.#start(work);
     return () => {
       const running = this.#works.get(work);
@@ -31,7 +31,7 @@ export class LeaderTasks {
   }
 
   /** Call this when the role or the term may have changed, or entries were applied. */
-  follow(): void {
+  checkTerm(): void {
     const term = this.#termNow();
     if (term === this.#term) return;
     this.#term = term;

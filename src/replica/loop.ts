@@ -102,9 +102,9 @@ export class ReplicaLoop {
   readonly diskWatch: DiskWatch;
   readonly slowDisk: SlowDiskDetector;
   readonly clockWatch: ClockWatch;
-  readonly leadWatch: LeaderHealth;
+  readonly leaderHealth: LeaderHealth;
   /** Committed appends that wait for their write concern, which asks for more than a majority. */
-  readonly copies: ReplicationWaits;
+  readonly replicationWaits: ReplicationWaits;
   /** How far this node is behind its leader. */
   readonly lag: Lag;
   /** The members' current addresses, as handshakes report them. */
@@ -151,14 +151,14 @@ export class ReplicaLoop {
     this.proposals = new Proposals(parts.clock, limits, () =>
       Math.max(this.clockWatch.time.nowMs(), stampMsMin?.() ?? 0),
     );
-    this.copies = new ReplicationWaits(parts.clock, parts.options.copyWaitsMax, () =>
+    this.replicationWaits = new ReplicationWaits(parts.clock, parts.options.copyWaitsMax, () =>
       memberDisksOf(this.raft.status()),
     );
     this.lag = new Lag(parts.clock, () => this.applier.machine.appliedIndex, {
       hasLeader: () => this.raft.leaderId !== null,
       electionMs: parts.options.electionTicks * parts.options.tickMs,
     });
-    this.leadWatch = new LeaderHealth(parts);
+    this.leaderHealth = new LeaderHealth(parts);
     this.reads = new Reads(parts.random);
     this.changes = new Changes(parts.clock);
     this.#durable = new DurableWaits(() => this.raft.durableIndex);
@@ -268,7 +268,7 @@ export class ReplicaLoop {
       this.clockWatch.hear(message, this.raft.term);
       this.dispatch({ type: "receive", message });
       this.lag.hear(message);
-      this.leadWatch.hear(message);
+      this.leaderHealth.hear(message);
     });
     transport.onUnreachable((peer, isDown) => {
       this.dispatch({ type: isDown ? "peerDown" : "unreachable", peer });
@@ -287,7 +287,7 @@ export class ReplicaLoop {
       this.slowDisk.tick(isExcused ? 0 : this.raft.unsyncedTicks, logs.isDiskBehind);
       this.proposals.expire();
       this.changes.expire();
-      this.copies.expire();
+      this.replicationWaits.expire();
       this.keptStates.expire();
       this.checkpointer.shortenLog();
       if (this.addresses.isOutdated) this.followConfiguration();
@@ -321,7 +321,7 @@ export class ReplicaLoop {
         const next = this.#events[at];
         if (next === undefined || this.#isStopped) continue;
         for (const effect of this.raft.step(next)) this.#carryOut(effect);
-        if (next.type === "receive" || next.type === "persisted") this.copies.wake();
+        if (next.type === "receive" || next.type === "persisted") this.replicationWaits.wake();
       }
     } catch (error) {
       this.fail(error as Error);
@@ -454,7 +454,7 @@ export class ReplicaLoop {
     } catch (error) {
       // Report damage only if the Raft log still has the entry. Otherwise the read may have failed
       // just because an erasure deleted the file in the meantime.
-      if (this.#parts.raftLog.places.at(from) !== undefined)
+      if (this.#parts.raftLog.locations.at(from) !== undefined)
         this.#parts.logger.error({ from, error: (error as Error).message }, "raft-log-damaged");
       this.dispatch({ type: "loadFailed", peer });
       return;
@@ -511,12 +511,12 @@ export class ReplicaLoop {
     const { role, term, leaderId } = this.raft;
     this.#parts.logger.info({ role, term, leaderId, cause }, "raft-state");
     if (cause !== undefined) this.#parts.observer?.roleChanged(cause);
-    this.leadWatch.stateChanged(cause);
+    this.leaderHealth.stateChanged(cause);
     if (cause === "disk-stalled") this.slowDisk.noteSlow();
     if (this.#hadLeadership && role !== "leader") {
       const { electionTicks, tickMs } = this.#parts.options;
       this.proposals.leadershipLost(electionTicks * tickMs);
-      this.copies.close();
+      this.replicationWaits.close();
       this.changes.leadershipLost(electionTicks * tickMs);
     }
     this.#hadLeadership = role === "leader";
@@ -542,7 +542,7 @@ export class ReplicaLoop {
     this.applier.stop();
     this.#outbox.clear();
     this.proposals.close();
-    this.copies.close();
+    this.replicationWaits.close();
     this.reads.close();
     this.changes.close();
   }

@@ -137,21 +137,22 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
  * snapshot has superseded the entries on disk, they are truncated first.
  */
 async function fitLog(opened: OpenedRaftLog, checkpoint: Checkpoint): Promise<LogImage> {
-  const { places } = opened.log;
+  const { locations } = opened.log;
   const { appliedIndex, appliedTerm } = checkpoint;
   checkTerm(opened.hardState.term, checkpoint);
   checkCovered(opened.coveredIndex, checkpoint);
-  checkFollows(places, checkpoint);
-  if (places.isEmpty) return atCheckpoint(checkpoint);
-  if (isReplacedBySnapshot(places, checkpoint)) {
+  checkFollows(locations, checkpoint);
+  if (locations.isEmpty) return atCheckpoint(checkpoint);
+  if (isReplacedBySnapshot(locations, checkpoint)) {
     await new Promise<void>((resolve) => {
       opened.log.append({ truncateFrom: 1, coveredIndex: appliedIndex, frames: [] }, resolve);
     });
     return atCheckpoint(checkpoint);
   }
-  if (places.firstIndex === 1) return imageOf(places, 0, 0);
-  if (places.firstIndex === appliedIndex + 1) return imageOf(places, appliedIndex, appliedTerm);
-  return imageOf(places, places.firstIndex, places.at(places.firstIndex)?.term ?? 0);
+  if (locations.firstIndex === 1) return imageOf(locations, 0, 0);
+  if (locations.firstIndex === appliedIndex + 1)
+    return imageOf(locations, appliedIndex, appliedTerm);
+  return imageOf(locations, locations.firstIndex, locations.at(locations.firstIndex)?.term ?? 0);
 }
 
 function atCheckpoint({ appliedIndex, appliedTerm }: Checkpoint): LogImage {
@@ -168,15 +169,15 @@ function atCheckpoint({ appliedIndex, appliedTerm }: Checkpoint): LogImage {
  * Describes the entries after `snapshotIndex` for the core. The entry at `snapshotIndex` is treated
  * as compacted, so only its term is kept.
  */
-function imageOf(places: EntryLocations, snapshotIndex: number, snapshotTerm: number): LogImage {
-  const runs = places.termRuns();
+function imageOf(locations: EntryLocations, snapshotIndex: number, snapshotTerm: number): LogImage {
+  const runs = locations.termRuns();
   const termRuns = runs
     .filter(
-      (_run, ordinal) => (runs[ordinal + 1]?.index ?? places.lastIndex + 1) > snapshotIndex + 1,
+      (_run, ordinal) => (runs[ordinal + 1]?.index ?? locations.lastIndex + 1) > snapshotIndex + 1,
     )
     .map((run) => ({ index: Math.max(run.index, snapshotIndex + 1), term: run.term }))
-    .filter((run) => run.index <= places.lastIndex);
-  return { snapshotIndex, snapshotTerm, lastIndex: places.lastIndex, termRuns };
+    .filter((run) => run.index <= locations.lastIndex);
+  return { snapshotIndex, snapshotTerm, lastIndex: locations.lastIndex, termRuns };
 }
 
 /** The checkpoint's configuration, and those of the entries after it. */
@@ -187,7 +188,7 @@ function configurationsOf(opened: OpenedRaftLog, checkpoint: Checkpoint): Config
     found.push({ index: checkpoint.configurationIndex, configuration });
   }
   for (const { index, body } of opened.configurations) {
-    if (index <= checkpoint.configurationIndex || index > opened.log.places.lastIndex) continue;
+    if (index <= checkpoint.configurationIndex || index > opened.log.locations.lastIndex) continue;
     found.push({ index, configuration: parse(body.toString()) });
   }
   return found;

@@ -56,7 +56,7 @@ export class ProposalBatcher {
   }
 
   /** Releases the delayed steps if the backlog has cleared. Call it after entries were applied. */
-  follow(): void {
+  maybeRelease(): void {
     if (this.isHolding && !this.#hasBacklog()) this.#clock.defer(() => this.release());
   }
 

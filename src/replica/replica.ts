@@ -74,11 +74,11 @@ const backlogMin = 8;
 export class Replica {
   readonly formats: Formats;
   readonly disk: ReplicaDisk;
-  readonly serving = new OutvotedMembers(() => this.#stopServing());
+  readonly outvotedMembers = new OutvotedMembers(() => this.#stopServing());
   /** Resolves if the node must stop: the disk has failed, or an invariant is broken. */
   readonly failed: Promise<Error>;
   /** Committed appends that wait for their write concern, which asks for more than a majority. */
-  readonly copies: ReplicationWaits;
+  readonly replicationWaits: ReplicationWaits;
   /** How far this node is behind its leader. */
   readonly lag: Lag;
   /** The members' current addresses, as handshakes report them. */
@@ -123,7 +123,7 @@ export class Replica {
     this.#loop = new ReplicaLoop(parts);
     this.background = this.#loop.background;
     this.failed = this.#loop.failed;
-    this.copies = this.#loop.copies;
+    this.replicationWaits = this.#loop.replicationWaits;
     this.lag = this.#loop.lag;
     this.addresses = this.#loop.addresses;
     this.formats = new Formats(this.#loop, async (format) => {
@@ -141,14 +141,16 @@ export class Replica {
     this.#wiper = new DiskWiper(parts, this.#loop, this.keys);
     this.disk = new ReplicaDisk(parts, this.#loop, this.#wiper);
     this.#leaderTasks = new LeaderTasks(() =>
-      this.isLeader && this.hasAppliedInTerm && !this.serving.isOutvoted ? this.term : undefined,
+      this.isLeader && this.hasAppliedInTerm && !this.outvotedMembers.isOutvoted
+        ? this.term
+        : undefined,
     );
     // These listeners are registered first, so that leader-only work has already started or stopped
     // when the other listeners run.
-    this.onChange(() => this.#leaderTasks.follow());
-    this.onApplied(() => this.#leaderTasks.follow());
+    this.onChange(() => this.#leaderTasks.checkTerm());
+    this.onApplied(() => this.#leaderTasks.checkTerm());
     this.#batcher = new ProposalBatcher(parts.clock, () => this.#hasBacklog());
-    this.onApplied(() => this.#batcher.follow());
+    this.onApplied(() => this.#batcher.maybeRelease());
   }
 
   #hasBacklog(): boolean {
@@ -160,13 +162,13 @@ export class Replica {
   start(snapshots?: SnapshotPort): void {
     this.keys.start();
     this.#loop.start(snapshots);
-    this.onApplied(() => this.#wiper.follow());
-    this.#wiper.follow();
+    this.onApplied(() => this.#wiper.wipeIfDue());
+    this.#wiper.wipeIfDue();
   }
 
   #stopServing(): void {
     this.#loop.installing.refuse();
-    this.#leaderTasks.follow();
+    this.#leaderTasks.checkTerm();
     for (const waiting of [...this.#loop.logListeners.values()])
       for (const tell of [...waiting]) tell();
   }
@@ -177,8 +179,8 @@ export class Replica {
   }
 
   /** Tracks how long commits take, and which members have recently failed as the leader. */
-  get leadWatch(): ReplicaLoop["leadWatch"] {
-    return this.#loop.leadWatch;
+  get leaderHealth(): ReplicaLoop["leaderHealth"] {
+    return this.#loop.leaderHealth;
   }
 
   /** This node's state as of certain entries, kept so that members can compare their states. */
@@ -198,7 +200,7 @@ export class Replica {
 
   /** Streams a snapshot to a peer, from the newest checkpoint. @throws ProglogError */
   async *snapshot(request: SnapshotRequest): AsyncGenerator<SnapshotPart, void, undefined> {
-    this.serving.check();
+    this.outvotedMembers.check();
     // A node that hasn't applied `indexMin` has no checkpoint that helps the peer.
     const canServe = this.appliedIndex >= request.indexMin;
     const checkpoint = canServe
@@ -214,7 +216,7 @@ export class Replica {
 
   /** Reads a part of a sealed segment for a peer. @throws DamageError, ProglogError */
   async segment(request: SegmentRequest): Promise<SegmentAnswer> {
-    this.serving.check();
+    this.outvotedMembers.check();
     return answerSegment(this.#parts.logs, request);
   }
 
@@ -392,7 +394,7 @@ export class Replica {
 
   #appendRefusal(): ProglogError | undefined {
     if (this.#loop.isStopped) return stopping();
-    if (this.serving.isOutvoted) return outvoted();
+    if (this.outvotedMembers.isOutvoted) return outvoted();
     return this.isLeader ? this.disk.refusal() : refusalError("not-leader");
   }
 
@@ -451,7 +453,7 @@ export class Replica {
    * @throws ProglogError
    */
   async transfer(target = this.#servingVoter()): Promise<void> {
-    if (target !== undefined && this.serving.outvotedIds.has(target)) {
+    if (target !== undefined && this.outvotedMembers.outvotedIds.has(target)) {
       const detail = "That member can't lead, because its state differs from that of most members.";
       throw new ProglogError("unsafe-change", detail, { retryable: false });
     }
@@ -474,7 +476,7 @@ export class Replica {
     return followers
       .filter(
         ({ id, isConnected, keepsUp }) =>
-          isConnected && keepsUp && !this.serving.outvotedIds.has(id),
+          isConnected && keepsUp && !this.outvotedMembers.outvotedIds.has(id),
       )
       .filter(({ id }) => configuration.voters.some((voter) => voter.id === id))
       .filter(({ id }) => this.#loop.raft.isFitPeer(id))
@@ -488,11 +490,11 @@ export class Replica {
    * members are serving or no voter qualifies.
    */
   #servingVoter(): NodeId | undefined {
-    if (this.serving.outvotedIds.size === 0) return undefined;
+    if (this.outvotedMembers.outvotedIds.size === 0) return undefined;
     const { configuration, followers } = this.status();
     const fit = followers.filter(
       ({ id }) =>
-        !this.serving.outvotedIds.has(id) &&
+        !this.outvotedMembers.outvotedIds.has(id) &&
         this.isHeard(id) &&
         configuration.voters.some((voter) => voter.id === id),
     );
@@ -577,7 +579,7 @@ export class Replica {
   }
 
   async #command(kind: FrameKind, value: object): Promise<Applied | undefined> {
-    this.serving.check();
+    this.outvotedMembers.check();
     const data = encodeCommand(kind, value, this.nowMs());
     return this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
   }

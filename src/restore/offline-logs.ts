@@ -45,7 +45,7 @@ export async function createRaftLog(
   const options = { ...raftLogDefaults, fileBytes: parts.raftLogFileBytes };
   const { log } = await RaftLogStore.open(parts, options, failing.onFailed);
   try {
-    assert(log.places.isEmpty, "a new Raft log is empty");
+    assert(log.locations.isEmpty, "a new Raft log is empty");
     const appended = new Promise<void>((resolve) => {
       log.append({ hardState: { term, vote: "" }, frames: [] }, resolve);
     });

@@ -180,9 +180,9 @@ async function idsOf(
 ): Promise<RestoredIds | undefined> {
   const identity = await readIdentity(disk);
   const { voters = [], learners = [] } = parseConfiguration(checkpoint?.configuration ?? "") ?? {};
-  const { places, hardState } = await findRaftLog(disk, raftLogDefaults.directory);
+  const { locations, hardState } = await findRaftLog(disk, raftLogDefaults.directory);
   // The first election raises the term, and its leader adds an entry.
-  const isUnused = places.isEmpty && hardState.term === restoredTerm;
+  const isUnused = locations.isEmpty && hardState.term === restoredTerm;
   const isAlone = voters.length === 1 && learners.length === 0;
   if (!isUnused || !isAlone || voters[0]?.id !== identity?.nodeId) return undefined;
   const { nodeId, clusterId } = identity ?? { clusterId: null };

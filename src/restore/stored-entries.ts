@@ -36,14 +36,14 @@ export interface LogEnd {
  *
  * @throws DamageError if entries are missing between the two.
  */
-export function logEnd({ places, coveredIndex }: FoundLog, checkpoint: Checkpoint): LogEnd {
+export function logEnd({ locations, coveredIndex }: FoundLog, checkpoint: Checkpoint): LogEnd {
   const { appliedIndex, appliedTerm } = checkpoint;
   checkCovered(coveredIndex, checkpoint);
-  checkFollows(places, checkpoint);
-  if (places.isEmpty || isReplacedBySnapshot(places, checkpoint)) {
+  checkFollows(locations, checkpoint);
+  if (locations.isEmpty || isReplacedBySnapshot(locations, checkpoint)) {
     return { index: appliedIndex, term: appliedTerm };
   }
-  return { index: places.lastIndex, term: places.at(places.lastIndex)?.term ?? 0 };
+  return { index: locations.lastIndex, term: locations.at(locations.lastIndex)?.term ?? 0 };
 }
 
 /** The entries after the checkpoint and before an index. @throws DamageError, DiskError */
@@ -56,7 +56,7 @@ export async function* entriesAfter(
   const last = Math.min(logEnd(found, checkpoint).index, beforeIndex - 1);
   let open: { readonly path: string; readonly bytes: Buffer } | undefined;
   for (let index = checkpoint.appliedIndex + 1; index <= last; index += 1) {
-    const location = found.places.at(index);
+    const location = found.locations.at(index);
     const file = found.files.find(({ sequence }) => sequence === location?.sequence);
     if (location === undefined || file === undefined) {
       throw new DamageError("raft", 0, `entry ${String(index)} is missing`);

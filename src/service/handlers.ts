@@ -90,7 +90,7 @@ export interface NodeServices extends LogSources {
   readonly schedules: Schedules;
   readonly bucket: Pick<NodeBucket, "report" | "task">;
   readonly cleaning: Cleaning;
-  readonly comparing: Pick<ConsistencyCheck, "answer">;
+  readonly consistencyCheck: Pick<ConsistencyCheck, "answer">;
   readonly damage: Damage;
   readonly sharedOptions: { readonly accessDigest: string };
   readonly tickets: Tickets;
@@ -153,7 +153,7 @@ const handlers: Handlers<NodeServices> = {
   wipeState: async ({ cleaning }) => cleaning.wipeState(),
   bucketReport: async ({ bucket }) => Promise.resolve(bucket.report()),
   bucketTask: async ({ bucket }, request) => bucket.task(request),
-  compareState: async ({ comparing }, request) => comparing.answer(request),
+  compareState: async ({ consistencyCheck }, request) => consistencyCheck.answer(request),
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
     let isChanged = false;
     const edit = (topic: Topic): TopicSettings =>

@@ -19,7 +19,7 @@ export function recordFrame(text: string, log = 0, erases?: true): Buffer {
 /** Appends entries to a Raft log that isn't empty. @returns The index of the first one. */
 export async function plant(disk: Disk, planted: readonly Buffer[]): Promise<number> {
   const { log, hardState } = await openLog(disk, { fileBytes: 65_536 });
-  const first = log.places.lastIndex + 1;
+  const first = log.locations.lastIndex + 1;
   const frames = planted.map((frame, at) => ({ index: first + at, term: hardState.term, frame }));
   for (const { frame, index, term } of frames) stampSlot(frame, index, term);
   await append(log, { frames });

@@ -45,7 +45,7 @@ async function inspectEntries(
   { raft, checkpoint = emptyCheckpoint }: StoredState,
   { clock, print, complain }: ProcessContext,
 ): Promise<boolean> {
-  if (raft === undefined || raft.places.lastIndex <= checkpoint.appliedIndex) return false;
+  if (raft === undefined || raft.locations.lastIndex <= checkpoint.appliedIndex) return false;
   const disk = new NodeDisk(directory, "read");
   const dryRun = await dryRunEntries(
     { disk, clock },

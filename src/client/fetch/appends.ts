@@ -119,7 +119,7 @@ export class HttpAppends implements AppendTransport {
       // The cluster tracks ids that start with ~ separately from those that programs choose.
       id: () => `~${(this.#uuid ??= parts.random.uuid())}`,
       log,
-      lane: new CallTracker({
+      callTracker: new CallTracker({
         role,
         order: log.order,
         readiness: log.readiness,

@@ -277,7 +277,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       traceparent,
       ...this.#parts.routes,
       log: this.#log,
-      lane: new CallTracker({ order: this.#log.order, ...tracking }),
+      callTracker: new CallTracker({ order: this.#log.order, ...tracking }),
       keys,
       buffer,
       onClose: () => producers.delete(key),

@@ -54,7 +54,7 @@ export class TopicRules {
         "Fewer nodes are in sync than the topic's min.insync.replicas requires.",
       );
     }
-    if (services.replica.copies.isFull)
+    if (services.replica.replicationWaits.isFull)
       throw retriableError("Too many appends are waiting for replication.");
   }
 

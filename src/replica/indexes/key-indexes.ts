@@ -271,7 +271,7 @@ export class KeyIndexes {
       if (this.#task.isStopped || this.#memoryCount > 2 * this.#memoryMax) return;
       if (this.#task.hasFailedWithin(retryMs, log)) continue;
       const complete = async (): Promise<void> => {
-        await this.#follow(log);
+        await this.#catchUpLog(log);
         this.#memoryCount += Math.min(lag, this.#parts.options.recentKeysMax);
         if (this.#memoryCount > this.#memoryMax) await this.#shrink();
       };
@@ -347,9 +347,9 @@ export class KeyIndexes {
     return logs.map((log) => ({ log, lag: this.#lagOf(log) }));
   }
 
-  async #follow(log: number): Promise<void> {
+  async #catchUpLog(log: number): Promise<void> {
     try {
-      await (await this.open(log)).follow();
+      await (await this.open(log)).catchUp();
       this.#complete.add(log);
       this.#task.succeeded(log);
     } catch (error) {
@@ -433,7 +433,7 @@ export class KeyIndexes {
     const opened = this.#opened.get(log);
     if (opened === undefined) {
       // The index of a new log starts at once, while the records are still in memory.
-      if (batch.offset === 0 && this.#parts.keeps(log)) void this.#follow(log);
+      if (batch.offset === 0 && this.#parts.keeps(log)) void this.#catchUpLog(log);
       return;
     }
     const { index } = opened;
@@ -442,7 +442,8 @@ export class KeyIndexes {
     if (this.#memoryCount > 2 * this.#memoryMax) return;
     index.add(batch);
     // An index that was incomplete before is already catching up, or waits after a fault.
-    if (index.to < batch.offset + batch.count && this.#complete.delete(log)) void this.#follow(log);
+    if (index.to < batch.offset + batch.count && this.#complete.delete(log))
+      void this.#catchUpLog(log);
     this.#memoryCount += batch.count;
     if (this.#memoryCount > this.#memoryMax) void this.#shrink();
   }

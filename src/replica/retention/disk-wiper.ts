@@ -56,11 +56,11 @@ export class DiskWiper {
   }
 
   /** Call this at the start, and when entries were applied. */
-  follow(): void {
+  wipeIfDue(): void {
     if (this.#wantedIndex <= this.#index || this.#closing.signal.aborted) return;
     this.#running ??= this.#run().finally(() => {
       this.#running = undefined;
-      this.follow();
+      this.wipeIfDue();
     });
   }
 

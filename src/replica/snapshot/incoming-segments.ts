@@ -115,7 +115,7 @@ export class IncomingSegments {
   }
 
   /** The checkpoint has arrived: deletes the segments that it doesn't name. */
-  async follow(checkpoint: Checkpoint): Promise<void> {
+  async adoptCheckpoint(checkpoint: Checkpoint): Promise<void> {
     const local = allSegments(checkpoint).filter(isLocal);
     this.#refs = new Map(local.map((ref) => [incomingName(ref), ref]));
     // Another member's checkpoint may name more, or fewer, bytes of the last segment.

@@ -160,7 +160,7 @@ export class SnapshotReceiver implements SnapshotPort {
         if (part.kind === "checkpoint") {
           checkpoint = part.checkpoint;
           this.#doubt(checkpoint, own);
-          await incoming.follow(checkpoint);
+          await incoming.adoptCheckpoint(checkpoint);
           keptBytes = incoming.fileBytes;
           neededBytes = keptBytes + (await this.#missingBytes(checkpoint, incoming));
           await this.#checkSpace({ neededBytes, receivedBytes: keptBytes });

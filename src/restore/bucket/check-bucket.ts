@@ -205,7 +205,7 @@ class Checker {
       }
       for (const entry of entries) this.#noteEntry(entry);
       const lineage = this.#lineage;
-      if (lineage?.follow(object, entries) === false) {
+      if (lineage?.extendWith(object, entries) === false) {
         this.#faults.set(object.key, forkText(forkAt(lineage, object)));
       } else if (lineage?.key === object.key) {
         this.#lastMs = entries.reduce((ms, entry) => Math.max(ms, stampOf(entry)), this.#lastMs);

@@ -70,7 +70,7 @@ async function hasForeignNextEntry(
   const hasNext = ({ first, last }: JournalRange): boolean => first <= next && next <= last;
   if ([...writers.values()].filter(hasNext).every((uploads) => uploads === own)) return false;
   for await (const piece of journalFromEntry(calls, base.clusterId, next, hasNext)) {
-    return piece.kind === "entries" && !new Lineage(base).follow(piece.object, piece.all);
+    return piece.kind === "entries" && !new Lineage(base).extendWith(piece.object, piece.all);
   }
   return false;
 }

@@ -64,7 +64,7 @@ export class Lineage implements HistoryPrefix {
    * @param entries All entries of the object.
    * @returns False if its next entry follows another history.
    */
-  follow({ name, key, first, last, term }: JournalObject, entries: readonly Entry[]): boolean {
+  extendWith({ name, key, first, last, term }: JournalObject, entries: readonly Entry[]): boolean {
     if (first > this.index + 1 || last <= this.index) return true;
     const parent = parentOf(name);
     const known = entries.slice(0, this.index + 1 - first);

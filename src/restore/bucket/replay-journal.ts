@@ -125,7 +125,7 @@ function forkIn(
   { newest }: Catalog,
 ): Fork | undefined {
   const isForeign = newest !== undefined && hasForeignEntries(newest, object, all);
-  return isForeign || !lineage.follow(object, all) ? forkAt(lineage, object) : undefined;
+  return isForeign || !lineage.extendWith(object, all) ? forkAt(lineage, object) : undefined;
 }
 
 /** @throws UnreachableTime unless the entries before a hole reach the wanted time. */

@@ -42,7 +42,7 @@ export class Deletion {
   /** The lost object that made the last `expire` keep bases beyond their retention. */
   heldBy: string | undefined;
   readonly #parts: DeletionParts;
-  readonly #dates: Deadlines;
+  readonly #deadlines: Deadlines;
   #batchMs = -Infinity;
   /** When this term's last sweep ended or was refused. */
   #sweptMs = -Infinity;
@@ -58,7 +58,7 @@ export class Deletion {
 
   constructor(parts: DeletionParts) {
     this.#parts = parts;
-    this.#dates = new Deadlines(() => parts.replica.nowMs());
+    this.#deadlines = new Deadlines(() => parts.replica.nowMs());
   }
 
   /** Sweeps if that is due. Otherwise, it makes no request. */
@@ -142,7 +142,8 @@ export class Deletion {
     signal.throwIfAborted();
     const [floor, nowMs] = [floorOf(stateOf(this.#parts)), replica.nowMs()];
     const due = [...replica.state.bucket.retired.values()].filter(
-      ({ index, atMs }) => index <= floor && this.#dates.believed(atMs) + limits.retiredMs <= nowMs,
+      ({ index, atMs }) =>
+        index <= floor && this.#deadlines.believed(atMs) + limits.retiredMs <= nowMs,
     );
     return due.map(({ name }) => name);
   }
@@ -156,7 +157,9 @@ export class Deletion {
     const [floor, beforeMs] = [floorOf(state), replica.nowMs() - limits.retiredMs];
     const rows = [...replica.state.bucket.retired.values()].filter(
       ({ name, index, atMs }) =>
-        index > floor && this.#dates.believed(atMs) <= beforeMs && notes.originOf(name) === "own",
+        index > floor &&
+        this.#deadlines.believed(atMs) <= beforeMs &&
+        notes.originOf(name) === "own",
     );
     const bases = [...state.bases.map(({ index }) => index), ...this.#listedBases];
     return interimVersions(replica, rows, bases);

@@ -115,7 +115,7 @@ export class BucketLeaderWork {
     this.offloading = new Offloading(parts);
     const { journal, offloading } = this;
     this.#repair = new ObjectRepair({ ...parts, offloading });
-    this.#readBack = new ReadBack({ ...parts, healing: this.#repair });
+    this.#readBack = new ReadBack({ ...parts, objectRepair: this.#repair });
     this.#foreignObjects = new ForeignObjects(parts);
     const onScan = async (found: BucketScan): Promise<void> => {
       await this.#foreignObjects.note(found);

@@ -24,7 +24,7 @@ import { readRange, verify } from "./verify-object.js";
 import type { Verdict } from "./verify-object.js";
 
 export interface ReadBackParts extends TermParts {
-  readonly healing: Pick<ObjectRepair, "judge" | "lost" | "noteRetiredLosses">;
+  readonly objectRepair: Pick<ObjectRepair, "judge" | "lost" | "noteRetiredLosses">;
 }
 
 /** The first reads don't wait, so that a small backup is checked at once. */
@@ -69,7 +69,7 @@ export class ReadBack {
 
   /** @returns True if the next step should follow at once. */
   async step(): Promise<boolean> {
-    const { notes, healing, clock, limits } = this.#parts;
+    const { notes, objectRepair, clock, limits } = this.#parts;
     const { reading } = notes.now;
     if (!reading) return false;
     if (this.#batch.length === 0 && !this.#isListed) await this.#list(reading);
@@ -77,7 +77,7 @@ export class ReadBack {
     if (object === undefined) return this.#finish(reading).then(() => false);
     const after = object.name;
     const isExpired = (journalRangeOf(after)?.last ?? Infinity) < floorOf(stateOf(this.#parts));
-    if (!isExpired) await healing.judge(after, await this.#read(object));
+    if (!isExpired) await objectRepair.judge(after, await this.#read(object));
     this.#batch.shift();
     this.#after = after;
     if (clock.now() - this.#notedMs < limits.retiredMs) return true;
@@ -147,14 +147,14 @@ export class ReadBack {
    * Completes the read-back, but only once the damage that it found is repaired as far as possible.
    */
   async #finish({ beganMs, index }: ReadBackRow): Promise<void> {
-    const { notes, healing, logger } = this.#parts;
-    await healing.noteRetiredLosses();
+    const { notes, objectRepair, logger } = this.#parts;
+    await objectRepair.noteRetiredLosses();
     if (lacksBase(this.#parts)) return;
     const { gapIndex = 0, replacedIndex = 0 } = notes.now;
     const base = stateOf(this.#parts).bases.findLast((one) => one.index <= index);
     // Replacements of damaged objects don't count as verified until they are read back too.
     const wasBroken = (base?.index ?? Infinity) < Math.max(gapIndex, replacedIndex);
-    const isWhole = healing.lost.length === 0 && notes.now.strangers?.isForeign !== true;
+    const isWhole = objectRepair.lost.length === 0 && notes.now.strangers?.isForeign !== true;
     const whole = isWhole && !wasBroken && { wholeMs: beganMs };
     await notes.update(() => ({ reading: null, read: { beganMs, index }, ...whole }));
     logger.info({ index, isWhole }, "backup-read-back");

@@ -82,7 +82,7 @@ export class Cleaning {
   #start(signal: AbortSignal): void {
     const { replica, logger } = this.#parts;
     const { cleaning, logTable } = replica.state;
-    const dates = new Deadlines(() => replica.nowMs());
+    const deadlines = new Deadlines(() => replica.nowMs());
     const rewriter = new Rewriter({ ...this.#parts, signal });
     const partsFor = (name: string, { isByLog = true } = {}) => {
       const onFailure = ({ message: error }: Error, part: unknown): void => {
@@ -90,18 +90,18 @@ export class Cleaning {
         logger.warn({ log, error }, "cleaning-failed");
       };
       const task = replica.background.task({ name, signal, onFailure });
-      return { ...this.#parts, signal, dates, rewriter, task };
+      return { ...this.#parts, signal, deadlines, rewriter, task };
     };
     const compactor = new Compactor(partsFor("compacting logs"));
     const eraser = new Eraser(partsFor("erasing keys"));
     const wipes = new WipeCoordinator(partsFor("coordinating wipes", { isByLog: false }));
     const follow = (log?: number): void => {
-      if (log === undefined) wipes.follow();
-      else for (const part of [compactor, eraser]) part.follow(log);
+      if (log === undefined) wipes.planWipe();
+      else for (const part of [compactor, eraser]) part.logChanged(log);
     };
     for (const log of [...logTable.all(), undefined]) follow(log);
     cleaning.onChange = follow;
-    this.#work = { compactor, eraser, wipes, dates, signal };
+    this.#work = { compactor, eraser, wipes, deadlines, signal };
     signal.addEventListener("abort", () => {
       cleaning.onChange = undefined;
       this.#work = undefined;

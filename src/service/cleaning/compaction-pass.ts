@@ -34,7 +34,7 @@ import type { Rewriter, Verdict } from "./rewriter.js";
 export interface PassParts {
   readonly replica: Replica;
   readonly rewriter: Rewriter;
-  readonly dates: Deadlines;
+  readonly deadlines: Deadlines;
   /** The memory limit for the key map and the offset bitmap of one pass. */
   readonly memoryBytes: number;
 }
@@ -71,12 +71,14 @@ export function configOf(
 
 /** The passes of a log whose tombstones have expired. */
 export function expiredPasses(
-  { replica, dates }: Pick<PassParts, "replica" | "dates">,
+  { replica, deadlines }: Pick<PassParts, "replica" | "deadlines">,
   log: number,
 ): CompactionRow["passes"] {
   const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
   const { passes } = replica.state.cleaning.compactionOf(log);
-  const live = passes.findIndex(({ atMs }) => dates.expiryOf(atMs, tombstoneMs) > dates.nowMs());
+  const live = passes.findIndex(
+    ({ atMs }) => deadlines.expiryOf(atMs, tombstoneMs) > deadlines.nowMs(),
+  );
   return live < 0 ? passes : passes.slice(0, live);
 }
 
@@ -214,11 +216,12 @@ export class CompactionPass {
 
   /** The passes that still have tombstones, with this one if it has any of its own. */
   #passesAfter(offset: number): CompactionRow["passes"] {
-    const { dates } = this.#parts;
+    const { deadlines } = this.#parts;
     const live = this.#row.passes.slice(this.#expired.length);
     if (this.#kept.highest < (live.at(-1)?.offset ?? 0)) return live;
-    const atMs = dates.nowMs();
-    const expiryOf = (endMs: number): number => dates.expiryOf(endMs, this.#settings.tombstoneMs);
+    const atMs = deadlines.nowMs();
+    const expiryOf = (endMs: number): number =>
+      deadlines.expiryOf(endMs, this.#settings.tombstoneMs);
     const earlier = live.filter((pass) => expiryOf(pass.atMs) < expiryOf(atMs));
     return [...earlier, { offset, atMs }].slice(-passesMax);
   }

@@ -94,7 +94,7 @@ export class Compactor {
   }
 
   /** Call this for each log at the start, and when its settings have changed or it is deleted. */
-  follow(log: number): void {
+  logChanged(log: number): void {
     const { replica } = this.#parts;
     if (replica.state.cleaning.settingsOf(log).compact) {
       const appended = (): void => this.#scheduler.plan(log, intervalMs);
@@ -108,10 +108,10 @@ export class Compactor {
 
   /** The offset below which a log's records are old enough to be compacted. */
   async endOf(log: number): Promise<number> {
-    const { replica, dates } = this.#parts;
+    const { replica, deadlines } = this.#parts;
     const { compactAfterMs } = replica.state.cleaning.settingsOf(log);
     if (compactAfterMs === 0) return replica.logs.boundsOf(log).endOffset;
-    const end = await replica.logs.at(log).offsetAt(dates.nowMs() - compactAfterMs + 1);
+    const end = await replica.logs.at(log).offsetAt(deadlines.nowMs() - compactAfterMs + 1);
     if (replica.timestampsAheadMs > 0) return Math.max(end, this.#agedEnd(log, compactAfterMs));
     this.#ages.delete(log);
     return end;
@@ -174,14 +174,14 @@ export class Compactor {
     try {
       return this.#watched.has(log) ? await this.#compactIfDue(log) : Infinity;
     } catch (error) {
-      // In both cases, `follow` has already been called.
+      // In both cases, `logChanged` has already been called.
       if (error instanceof SettingsChanged || !this.#watched.has(log)) return Infinity;
       throw error;
     }
   }
 
   async #compactIfDue(log: number): Promise<number> {
-    const { replica, dates } = this.#parts;
+    const { replica, deadlines } = this.#parts;
     const settings = replica.state.cleaning.settingsOf(log);
     const end = await this.endOf(log);
     const dirtyMs = await this.#untilDirtyAreDue(log, end);
@@ -202,13 +202,13 @@ export class Compactor {
       this.#goals.delete(log);
     const [first] = replica.state.cleaning.compactionOf(log).passes;
     const expiryMs =
-      first === undefined ? Infinity : dates.expiryOf(first.atMs, settings.tombstoneMs);
-    return Math.max(intervalMs / 10, Math.min(dirtyMs, expiryMs - dates.nowMs()));
+      first === undefined ? Infinity : deadlines.expiryOf(first.atMs, settings.tombstoneMs);
+    return Math.max(intervalMs / 10, Math.min(dirtyMs, expiryMs - deadlines.nowMs()));
   }
 
   /** The time until the dirty records below `end` start a pass, unless more are appended. */
   async #untilDirtyAreDue(log: number, end: number): Promise<number> {
-    const { replica, dates } = this.#parts;
+    const { replica, deadlines } = this.#parts;
     const from = this.#dirtyFrom(log);
     const { endOffset } = replica.logs.boundsOf(log);
     const { compactAfterMs } = replica.state.cleaning.settingsOf(log);
@@ -219,15 +219,15 @@ export class Compactor {
     if (isHalf && bytes >= Math.min(dirtyBytesMin, replica.state.segmentBytes)) return 0;
     if (this.#oldest.get(log)?.offset !== from) {
       const [first] = await replica.logs.at(log).read(from, 1);
-      this.#oldest.set(log, { offset: from, atMs: first?.timestampMs ?? dates.nowMs() });
+      this.#oldest.set(log, { offset: from, atMs: first?.timestampMs ?? deadlines.nowMs() });
     }
     const lagMs = Number(configOf(replica, log)["max.compaction.lag.ms"]);
     const withinMs = lagMs > 0 ? Math.min(lagMs, dayMs) : dayMs;
     const { atMs } = present(this.#oldest.get(log), "the oldest dirty record has been read");
-    const oldestMs = dates.believed(atMs);
+    const oldestMs = deadlines.believed(atMs);
     // Counted from when the record became old enough. Otherwise, a pass would always be due.
     const dueMs = oldestMs + (withinMs > compactAfterMs ? withinMs : compactAfterMs + withinMs);
-    return Math.min(agingMs, dueMs - dates.nowMs());
+    return Math.min(agingMs, dueMs - deadlines.nowMs());
   }
 
   async #pass(log: number, to: number): Promise<void> {

@@ -96,7 +96,7 @@ export class Eraser {
   }
 
   /** Call this for each log at the start, and when it has a new erasure or other settings. */
-  follow(log: number): void {
+  logChanged(log: number): void {
     const { size } = this.#parts.replica.state.cleaning.erasuresOf(log);
     if (size > 0) this.#scheduler.plan(log, Math.floor(size / erasuresPerMs));
     else this.#recent.delete(log);
@@ -110,7 +110,7 @@ export class Eraser {
   /** True while a log's next pass waits for more erasures. */
   isGathering(log: number): boolean {
     const startMs = this.#startOf(this.#pendingIn(log));
-    return startMs < Infinity && startMs > this.#parts.dates.nowMs();
+    return startMs < Infinity && startMs > this.#parts.deadlines.nowMs();
   }
 
   /** The erasures that the next pass serves. */
@@ -121,14 +121,14 @@ export class Eraser {
 
   /** When the tombstone of an erasure may go; Infinity while its records are still there. */
   expiryOf({ log, removed }: ErasureRow): number {
-    const { replica, dates } = this.#parts;
+    const { replica, deadlines } = this.#parts;
     const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
-    return removed === undefined ? Infinity : dates.expiryOf(removed.atMs, tombstoneMs);
+    return removed === undefined ? Infinity : deadlines.expiryOf(removed.atMs, tombstoneMs);
   }
 
   /** @returns The time until the next check. */
   async #check(log: number): Promise<number> {
-    const { replica, dates } = this.#parts;
+    const { replica, deadlines } = this.#parts;
     const open = (): ErasureRow[] =>
       [...replica.state.cleaning.erasuresOf(log).values()].filter(
         ({ purged }) => purged === undefined,
@@ -137,7 +137,7 @@ export class Eraser {
     const pass: Pass = { log, faults: [] };
     let tried = new Set<number>();
     try {
-      if (this.#startOf(pending()) <= dates.nowMs()) await this.#removeRecords(pass, pending());
+      if (this.#startOf(pending()) <= deadlines.nowMs()) await this.#removeRecords(pass, pending());
       if (replica.state.restored !== undefined)
         for (const events of eventLogsIn(replica.state, log))
           await this.#catchUp(log, events, open());
@@ -151,29 +151,29 @@ export class Eraser {
     const nextMs = open()
       .filter(({ offset }) => !tried.has(offset))
       .reduce((first, row) => Math.min(first, this.expiryOf(row)), startMs);
-    return Math.max(0, nextMs - dates.nowMs());
+    return Math.max(0, nextMs - deadlines.nowMs());
   }
 
   /** When the pass for these erasures of a log is due; Infinity if there are none. */
   #startOf(rows: readonly ErasureRow[]): number {
-    const { replica, dates } = this.#parts;
+    const { replica, deadlines } = this.#parts;
     const [first] = rows;
     if (first === undefined) return Infinity;
     const freeBytes = Math.max(gatherBytesMin, replica.logs.bytesOf(first.log) / 2);
     if (this.#bytesBefore(first) < freeBytes || rows.length === erasuresMax) return 0;
-    return dates.believed(first.atMs) + Math.min(gatherMs.most, gatherMs.each * rows.length);
+    return deadlines.believed(first.atMs) + Math.min(gatherMs.most, gatherMs.each * rows.length);
   }
 
   /** How many bytes the passes shortly before an erasure have rewritten. */
   #bytesBefore({ log, atMs }: ErasureRow): number {
     const recent = this.#recent.get(log);
-    return recent && this.#parts.dates.believed(atMs) < recent.endMs + gatherMs.most
+    return recent && this.#parts.deadlines.believed(atMs) < recent.endMs + gatherMs.most
       ? recent.bytes
       : 0;
   }
 
   async #removeRecords(pass: Pass, rows: readonly ErasureRow[]): Promise<void> {
-    const { replica, rewriter, dates, logger } = this.#parts;
+    const { replica, rewriter, deadlines, logger } = this.#parts;
     const { log } = pass;
     const { appliedIndex } = replica;
     let offsets = rows.map(({ offset }) => offset);
@@ -194,7 +194,7 @@ export class Eraser {
       .stateOf(log)
       .segments.filter(({ generation = 0 }) => generation > appliedIndex);
     const bytes = written.reduce((sum, segment) => sum + segment.bytes, before);
-    this.#recent.set(log, { bytes, endMs: dates.nowMs() });
+    this.#recent.set(log, { bytes, endMs: deadlines.nowMs() });
     await rewriter.change({ type: "removed", log, offsets });
     logger.info({ log: replica.state.logTable.nameOf(log), count: offsets.length }, "keys-erased");
   }
@@ -333,10 +333,10 @@ export class Eraser {
 
   /** Removes the expired tombstones of these erasures. @returns The offsets that it tried. */
   async #removeTombstones(pass: Pass, open: readonly ErasureRow[]): Promise<Set<number>> {
-    const { replica, rewriter, dates } = this.#parts;
+    const { replica, rewriter, deadlines } = this.#parts;
     const { log } = pass;
     const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
-    const expired = open.filter((row) => this.expiryOf(row) <= dates.nowMs());
+    const expired = open.filter((row) => this.expiryOf(row) <= deadlines.nowMs());
     let offsets = expired.slice(0, erasuresMax).map(({ offset }) => offset);
     const tried = new Set(offsets);
     const staying = open.find(({ offset }) => !tried.has(offset))?.offset;

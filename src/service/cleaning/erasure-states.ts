@@ -19,7 +19,7 @@ const cursorNamesMax = 10;
 export interface LeaderView {
   readonly eraser: Eraser;
   readonly wipes: WipeCoordinator;
-  readonly dates: Deadlines;
+  readonly deadlines: Deadlines;
 }
 
 /** The erasures of a log that aren't done. */
@@ -51,7 +51,7 @@ function obstaclesIn(replica: Replica): string[] {
 /** The step that an erasure needs for its next state, and since when that is due. */
 function nextStep(
   { state: { cleaning, bucket } }: Replica,
-  { eraser, wipes, dates }: LeaderView,
+  { eraser, wipes, deadlines }: LeaderView,
   row: ErasureRow,
   obstacles: readonly string[],
 ): { readonly waitsFor: readonly string[]; readonly sinceMs: number } {
@@ -71,10 +71,10 @@ function nextStep(
       : "the next wipe of the members' disks";
     const waitsFor =
       isOrdered && wipes.laggards.length > 0 ? wipes.laggards : [wipe, ...wipes.laggards];
-    return { waitsFor, sinceMs: dates.believed(step.atMs) };
+    return { waitsFor, sinceMs: deadlines.believed(step.atMs) };
   }
-  const sinceMs = state === "pending" ? dates.believed(row.atMs) : eraser.expiryOf(row);
-  if (sinceMs > dates.nowMs()) {
+  const sinceMs = state === "pending" ? deadlines.believed(row.atMs) : eraser.expiryOf(row);
+  if (sinceMs > deadlines.nowMs()) {
     return { waitsFor: [`the tombstone's expiry at ${timeText(sinceMs)}`], sinceMs };
   }
   const what = `the removal of ${state === "pending" ? "the key's records" : "the tombstone"}`;

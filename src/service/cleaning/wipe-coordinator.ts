@@ -63,7 +63,7 @@ export class WipeCoordinator {
   }
 
   /** Call this at the start, and when something was removed. */
-  follow(): void {
+  planWipe(): void {
     if (this.#parts.replica.state.cleaning.wipes.wantedMs !== undefined || this.#isAwaited) {
       this.#scheduler.plan(0, 0);
     }
@@ -74,14 +74,14 @@ export class WipeCoordinator {
     const nowMs = this.#parts.clock.now();
     const isNews = nowMs > this.#hurriedUntilMs;
     this.#hurriedUntilMs = nowMs + hurryMs;
-    if (isNews) this.follow();
+    if (isNews) this.planWipe();
   }
 
   /** When the next wipe is due if nobody waits, by the cluster's time. */
   get dueMs(): number {
-    const { replica, dates } = this.#parts;
+    const { replica, deadlines } = this.#parts;
     const { wantedMs } = replica.state.cleaning.wipes;
-    return wantedMs === undefined ? Infinity : dates.believed(wantedMs) + delayMs;
+    return wantedMs === undefined ? Infinity : deadlines.believed(wantedMs) + delayMs;
   }
 
   /** True if an erasure needs to know when the last wipe has ended. */
@@ -120,8 +120,8 @@ export class WipeCoordinator {
   }
 
   #untilWipeMs(): number {
-    const { clock, dates } = this.#parts;
-    const leftMs = this.dueMs - dates.nowMs();
+    const { clock, deadlines } = this.#parts;
+    const leftMs = this.dueMs - deadlines.nowMs();
     if (leftMs === Infinity || clock.now() > this.#hurriedUntilMs) return leftMs;
     return this.#isAwaited ? Math.min(leftMs, this.#wipedMs + spacingMs - clock.now()) : 0;
   }

@@ -220,7 +220,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       { name: "caught-up", ok: isCaughtUp && obstacle === undefined, detail: obstacle ?? lag },
     ];
     const detail = "its state differs from that of most members";
-    if (replica.serving.isOutvoted) checks.push({ name: "same-state", ok: false, detail });
+    if (replica.outvotedMembers.isOutvoted) checks.push({ name: "same-state", ok: false, detail });
     return { ready: checks.every((check) => check.ok), checks, ...this.#recovery };
   }
 

@@ -130,7 +130,7 @@ export class ConsistencyCheck {
       });
       await waitFor(clock, working, { timeoutMs: digestWaitMs });
     }
-    const { isOutvoted } = replica.serving;
+    const { isOutvoted } = replica.outvotedMembers;
     const { clusterId, appliedIndex } = replica.state;
     return {
       id: replica.status().id,
@@ -232,7 +232,7 @@ export class ConsistencyCheck {
     for (const { id, isOutvoted } of answers) {
       if (isOutvoted || outvoted.has(id)) this.#stoppedIds.add(id);
       else this.#stoppedIds.delete(id);
-      if (id !== own) replica.serving.noteOutvoted(id, this.#stoppedIds.has(id));
+      if (id !== own) replica.outvotedMembers.noteOutvoted(id, this.#stoppedIds.has(id));
     }
     if (difference === undefined) {
       // A difference doesn't end just because one of its sides is down.
@@ -318,7 +318,7 @@ export class ConsistencyCheck {
     const { replica, logger } = this.#parts;
     this.#outvoted = difference;
     logger.error({ index: difference.index, parts: difference.parts }, "state-outvoted");
-    replica.serving.stop();
+    replica.outvotedMembers.stop();
     replica.onChange(() => void this.#handOver());
     void this.#handOver();
   }

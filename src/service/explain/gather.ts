@@ -119,7 +119,7 @@ export class Explainer {
     return explainLocally({
       votersMax,
       promotionBlock,
-      commits: replica.leadWatch.commits,
+      commits: replica.leaderHealth.commits,
       timeouts: this.#parts.timeouts,
       addresses,
       status: status(),
@@ -134,7 +134,7 @@ export class Explainer {
       load: { busyShare: this.#parts.busyShare(), keys: replica.state.keyMemory(replica.nowMs()) },
       placement: {
         diskSlowAgoMs: replica.disk.slowAgoMs,
-        failure: replica.leadWatch.failureOf(replica.status().id),
+        failure: replica.leaderHealth.failureOf(replica.status().id),
         outside: this.#parts.outsideZone?.(),
       },
       refusedStreams: this.#parts.refusedStreams?.(),

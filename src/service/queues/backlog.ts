@@ -137,7 +137,7 @@ export class Backlog {
       // `DueTimes` tracks delayed jobs by page, so it needs only the earliest ones.
       const jobs = queue.jobs.earliestIn(page);
       for (const job of jobs)
-        classes.find((priorityClass) => priorityClass.has(job))?.follow(job.offset, job);
+        classes.find((priorityClass) => priorityClass.has(job))?.jobChanged(job.offset, job);
       count += jobs.length + 1;
       if (count < turnJobsMax) continue;
       count = 0;
@@ -163,8 +163,8 @@ export class Backlog {
 
   /** True while a class is reading. A job that starts meanwhile may overtake a better one. */
   get isSearching(): boolean {
-    const isReading = ({ tenants, lines }: PriorityClass): boolean =>
-      tenants !== undefined && (tenants.hasPostponed || lines.gap !== undefined);
+    const isReading = ({ tenants, readyJobs }: PriorityClass): boolean =>
+      tenants !== undefined && (tenants.hasPostponed || readyJobs.gap !== undefined);
     return this.#searching.size > 0 || this.#classes.some(isReading);
   }
 
@@ -186,9 +186,9 @@ export class Backlog {
   }
 
   #holdKey({ key, hash }: Lease, change: 1 | -1): void {
-    for (const { lines } of this.#classes) {
-      if (key !== undefined) lines.hold(key, change);
-      else if (hash !== noKey) lines.holdHash(hash, change);
+    for (const { readyJobs } of this.#classes) {
+      if (key !== undefined) readyJobs.hold(key, change);
+      else if (hash !== noKey) readyJobs.holdHash(hash, change);
     }
   }
 
@@ -227,8 +227,8 @@ export class Backlog {
    */
   holdsUpBetter({ offset, key, hash, tenant }: Lease, first: KeyedJob): boolean {
     if (key === undefined) return hash !== noKey;
-    for (const { level, lines } of this.#classes) {
-      const next = lines.behind({ offset, key });
+    for (const { level, readyJobs } of this.#classes) {
+      const next = readyJobs.behind({ offset, key });
       if (level === first.level)
         return tenant === first.tenant ? next < first.offset : next < Infinity;
       if (next < Infinity) return true;
@@ -237,15 +237,15 @@ export class Backlog {
   }
 
   #offer(offset: number): void {
-    for (const { lines } of this.#classes) lines.offer(offset);
+    for (const { readyJobs } of this.#classes) readyJobs.offer(offset);
   }
 
   /** Call this when the table has changed a job. @param lease Its lease, if it has one. */
-  follow(offset: number, lease?: Lease): void {
+  jobChanged(offset: number, lease?: Lease): void {
     const job = this.#parts.queue.jobs.parked(offset);
     const held = job && lease && this.#heldJob(lease);
     for (const priorityClass of this.#classes)
-      priorityClass.follow(offset, job && priorityClass.has(job) ? job : undefined, held);
+      priorityClass.jobChanged(offset, job && priorityClass.has(job) ? job : undefined, held);
   }
 
   /** Undefined if the job's record must be read to find its key or its tenant. */
@@ -272,7 +272,7 @@ export class Backlog {
     if (this.#loading === undefined && this.#parts.queue.workers.size > 0)
       for (const priorityClass of this.#classes) priorityClass.readAhead();
     if (this.#scanner === undefined) return leftMs;
-    this.#scanner.follow();
+    this.#scanner.jobsChanged();
     if (!this.#choice.isOpen) this.#choice.untilMs = -Infinity;
     this.#choice.isOpen = false;
     const nowMs = this.#parts.clock.now();
@@ -292,7 +292,7 @@ export class Backlog {
     const left = all.filter((offset) => queue.jobs.parked(offset)?.state === "dead");
     if (left.length === 0) return;
     clock.setTimer(1000, () => {
-      for (const offset of left) this.follow(offset);
+      for (const offset of left) this.jobChanged(offset);
       onChange();
     });
   }

@@ -209,7 +209,7 @@ export class Dispatcher {
 
   #jobChanged(offset: number, isCancelled: boolean): void {
     const lease = this.holders.leases.get(offset);
-    this.backlog.follow(offset, lease);
+    this.backlog.jobChanged(offset, lease);
     this.isolation.putBack(offset);
     this.#singleAttemptJobs.delete(offset);
     this.events.jobChanged(offset);

@@ -58,7 +58,7 @@ export class DueTimes {
   }
 
   /** Records a job's new state. @param job undefined if it is finished. */
-  follow(offset: number, job: ParkedJob | undefined): void {
+  jobChanged(offset: number, job: ParkedJob | undefined): void {
     this.#early.take(offset);
     this.#dead.take(offset);
     if (job === undefined) return;

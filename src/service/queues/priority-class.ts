@@ -76,11 +76,11 @@ export interface ClassOptions {
 export class PriorityClass {
   /** The priority rank; undefined if the queue has no priorities. */
   readonly level: number | undefined;
-  readonly lines: ReadyJobs;
+  readonly readyJobs: ReadyJobs;
   readonly tenants: TenantQueues | undefined;
   /** This class has no open job below this position. */
   readonly floor: ScanPosition;
-  /** All open jobs of this class below this position have been added to `lines` or `tenants`. */
+  /** All open jobs of this class below this position have been added to `readyJobs` or `tenants`. */
   readonly next: ScanPosition;
   /** If `first` has found nothing: the lowest offset at which it may still find a job. */
   unknownFrom = 0;
@@ -130,7 +130,7 @@ export class PriorityClass {
     this.#coldJobsLeft = coldAhead.share * parts.limits.aheadMax;
     this.#freeFrom = freeFrom;
     this.#isOrdered = queue.settings.order === "key";
-    this.lines = new ReadyJobs({
+    this.readyJobs = new ReadyJobs({
       room,
       isOrdered: this.#isOrdered,
       isWaiting: (offset) => queue.jobs.isOpen(offset) || isWaiting(queue.jobs.parked(offset)),
@@ -143,7 +143,7 @@ export class PriorityClass {
       new TenantQueues({
         room,
         loads,
-        lines: this.lines,
+        readyJobs: this.readyJobs,
         search: (gap) => this.#searchTenant(gap),
         hasSpaceFor: (offset) => this.#hasSpaceFor(offset),
         postpone: () => this.#tasks.start(this.#names.tenants, async () => nextTurn(parts.clock)),
@@ -152,7 +152,7 @@ export class PriorityClass {
 
   close(): void {
     this.#isClosed = true;
-    this.lines.clear();
+    this.readyJobs.clear();
     this.tenants?.clear();
   }
 
@@ -176,7 +176,7 @@ export class PriorityClass {
   freeAll(): void {
     if (this.#freeFrom === undefined) return;
     [this.#freeFrom, this.next.offset] = [undefined, this.floor.offset];
-    this.lines.offerAll();
+    this.readyJobs.offerAll();
   }
 
   #mayRun({ offset, key }: KeyedJob): boolean {
@@ -190,19 +190,19 @@ export class PriorityClass {
    * @param job Undefined unless it's parked in this class.
    * @param held Its key and its tenant, if a lease has them.
    */
-  follow(offset: number, job: ParkedJob | undefined, held?: KeyedJob): void {
-    this.#dueTimes.follow(offset, job);
+  jobChanged(offset: number, job: ParkedJob | undefined, held?: KeyedJob): void {
+    this.#dueTimes.jobChanged(offset, job);
     if (job?.state !== "retry") {
-      this.lines.removeRetry(offset);
+      this.readyJobs.removeRetry(offset);
       this.#unblockHash(offset);
       return;
     }
-    const key = job.hash === noKey ? noKey : (held?.key ?? this.lines.retries.get(offset));
+    const key = job.hash === noKey ? noKey : (held?.key ?? this.readyJobs.retries.get(offset));
     const tenant = key === noKey && this.tenants !== undefined ? noKey : held?.tenant;
-    if (key !== undefined) this.lines.addRetry({ offset, key, tenant });
+    if (key !== undefined) this.readyJobs.addRetry({ offset, key, tenant });
     else if (this.#unkeyed.get(offset) === undefined) {
       this.#unkeyed.add(offset, job.hash);
-      this.lines.holdHash(job.hash, 1);
+      this.readyJobs.holdHash(job.hash, 1);
     }
   }
 
@@ -211,14 +211,14 @@ export class PriorityClass {
    */
   #unblockHash(offset: number): void {
     const hash = this.#unkeyed.take(offset);
-    if (hash !== undefined) this.lines.holdHash(hash, -1);
+    if (hash !== undefined) this.readyJobs.holdHash(hash, -1);
   }
 
   /** Call this when a trim has skipped jobs. */
   trimmed(startOffset: number): void {
     const unkeyed = this.#unkeyed.firsts({ below: startOffset });
-    for (const offset of this.lines.retries.offsetsBelow(startOffset).concat(unkeyed))
-      this.follow(offset, undefined);
+    for (const offset of this.readyJobs.retries.offsetsBelow(startOffset).concat(unkeyed))
+      this.jobChanged(offset, undefined);
     this.#dueTimes.trimmed(startOffset);
   }
 
@@ -233,7 +233,7 @@ export class PriorityClass {
     // `wake` is called again when that task ends.
     if (this.#tasks.has(this.#names.due)) return Infinity;
     if (
-      this.#dueTimes.wake(nowMs, (offset) => this.lines.offer(offset)) &&
+      this.#dueTimes.wake(nowMs, (offset) => this.readyJobs.offer(offset)) &&
       !this.#dueTimes.isWaking
     )
       this.#parts.onChange();
@@ -303,7 +303,7 @@ export class PriorityClass {
     let hasWoken = false;
     while (this.#hasTime()) {
       if (goal === "first" && (this.#fillGap() || this.tenants?.prepare() === true)) continue;
-      const job = goal === "first" ? (this.tenants ?? this.lines).first : undefined;
+      const job = goal === "first" ? (this.tenants ?? this.readyJobs).first : undefined;
       if (job === undefined && this.#isAtBounds(goal)) {
         if (goal === "first") this.#searchedTo(Infinity);
         return undefined;
@@ -332,7 +332,7 @@ export class PriorityClass {
 
   #searchedTo(offset: number): void {
     if (this.tenants?.hasPostponed === true) return;
-    if (this.#unkeyed.lowest === undefined && this.lines.gap === undefined)
+    if (this.#unkeyed.lowest === undefined && this.readyJobs.gap === undefined)
       this.unknownFrom = offset;
   }
 
@@ -416,12 +416,12 @@ export class PriorityClass {
       this.#addToTenants(block, { from: offset, to: timed === undefined ? to : offset + 1 });
       return;
     }
-    if (timed === undefined && fewKeys && this.lines.passOver(fewKeys, { from: offset, to })) {
+    if (timed === undefined && fewKeys && this.readyJobs.passOver(fewKeys, { from: offset, to })) {
       this.next.offset = to;
       return;
     }
     this.next.offset = offset + 1;
-    if (this.#mayRun({ offset, key })) this.lines.add(offset, key);
+    if (this.#mayRun({ offset, key })) this.readyJobs.add(offset, key);
   }
 
   #addToTenants(block: Block, { from, to }: Pick<Gap, "from" | "to">): void {
@@ -479,12 +479,12 @@ export class PriorityClass {
    */
   #fillGap(): boolean {
     const { replica, index, queue } = this.#parts;
-    const { gap } = this.lines;
+    const { gap } = this.readyJobs;
     if (gap === undefined) return false;
     const { startOffset } = replica.logs.boundsOf(queue.log);
     const block = index.at(queue.log, gap.from);
-    if (gap.from < startOffset) this.lines.fill(gap, [], startOffset);
-    else if (block !== undefined) this.lines.fill(gap, this.#jobsIn(block, gap), endOf(block));
+    if (gap.from < startOffset) this.readyJobs.fill(gap, [], startOffset);
+    else if (block !== undefined) this.readyJobs.fill(gap, this.#jobsIn(block, gap), endOf(block));
     else {
       this.#tasks.start(this.#names.gap, async () => index.load(queue.log, gap.from));
       return false;
@@ -510,7 +510,7 @@ export class PriorityClass {
         if (offset < this.next.offset && jobs.isOpen(offset)) offsets.push(offset);
       } else if (isWaiting(job) && this.#dueTimes.isDue(job)) offsets.push(offset);
       // The job may have been due before the time was corrected.
-      else if (isWaiting(job)) this.#dueTimes.follow(offset, job);
+      else if (isWaiting(job)) this.#dueTimes.jobChanged(offset, job);
     }
     this.#stepsLeft -= offsets.length / 4;
     return offsets;
@@ -540,7 +540,7 @@ export class PriorityClass {
   #addDue({ offset, key, tenant }: KeyedJob): void {
     const { reader, queue } = this.#parts;
     if (tenant === undefined) {
-      this.lines.add(offset, key);
+      this.readyJobs.add(offset, key);
       return;
     }
     this.tenants?.add(offset, key, tenant, true);
@@ -550,7 +550,7 @@ export class PriorityClass {
   async #readRetries(): Promise<void> {
     const offsets = this.#unkeyed.firsts({ countMax: changeJobsMax });
     await this.#readKeys(offsets, (job) => {
-      if (this.#unkeyed.get(job.offset) !== undefined) this.lines.addRetry(job);
+      if (this.#unkeyed.get(job.offset) !== undefined) this.readyJobs.addRetry(job);
       this.#unblockHash(job.offset);
     });
   }

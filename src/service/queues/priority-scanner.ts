@@ -30,7 +30,7 @@ export class PriorityScanner {
   }
 
   /** Call this when jobs were added or changed. */
-  follow(): void {
+  jobsChanged(): void {
     const { replica, queue, limits } = this.#parts;
     const { endOffset } = replica.logs.boundsOf(queue.log);
     const count = endOffset + queue.jobs.floor + queue.jobs.closedCount;

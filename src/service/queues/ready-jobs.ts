@@ -71,7 +71,7 @@ const shortQueueJobs = 4;
 
 export class ReadyJobs {
   readonly #parts: ReadyJobsParts;
-  readonly #lines = new Map<KeyId, KeyQueue>();
+  readonly #keyQueues = new Map<KeyId, KeyQueue>();
   /** The key of each retry. A key has several only if they failed while the queue had no order. */
   readonly #retries = new JobValues();
   /** The tenant of each retry, by its offset, if the queue has tenants. */
@@ -83,7 +83,7 @@ export class ReadyJobs {
   /** The gaps of empty key queues, lowest first, so that neighbours share their reads. */
   readonly #gaps = new Heap<Gap>(
     ({ from }) => from,
-    ({ key, from }) => this.#lines.get(key)?.from === from,
+    ({ key, from }) => this.#keyQueues.get(key)?.from === from,
   );
   /** A multiset of hashes, as pairs with 0: one for each job that blocks all keys with its hash. */
   readonly #hashHolds = new SortedPairs();
@@ -96,10 +96,10 @@ export class ReadyJobs {
 
   /** Empties all key queues, and returns their capacity to the shared limit. */
   clear(): void {
-    for (const { offsets } of this.#lines.values())
+    for (const { offsets } of this.#keyQueues.values())
       this.#parts.room.jobs += offsets.splice(0).length;
     this.#blocked = new SortedPairs();
-    this.#lines.clear();
+    this.#keyQueues.clear();
     this.#unfree.clear();
     this.#ready = newReadyHeap();
   }
@@ -138,7 +138,7 @@ export class ReadyJobs {
    */
   passOver(keys: readonly KeyId[], range: { readonly from: number; readonly to: number }): boolean {
     for (const key of keys) {
-      const keyQueue = this.#lines.get(key);
+      const keyQueue = this.#keyQueues.get(key);
       if (keyQueue === undefined || keyQueue.from > range.from) return false;
       keyQueue.to = Math.max(keyQueue.to, range.to);
     }
@@ -148,7 +148,7 @@ export class ReadyJobs {
   /** A line that needs jobs from its gap. */
   get gap(): Gap | undefined {
     const first = this.#gaps.peek();
-    return first && this.#lines.get(first.key);
+    return first && this.#keyQueues.get(first.key);
   }
 
   /**
@@ -157,7 +157,7 @@ export class ReadyJobs {
    * @param offsets Its waiting jobs from the start of its gap up to `to`, ascending.
    */
   fill({ key }: Gap, offsets: Iterable<number>, to: number): void {
-    const keyQueue = this.#lines.get(key);
+    const keyQueue = this.#keyQueues.get(key);
     if (keyQueue === undefined) return;
     this.#gaps.pop();
     keyQueue.from = to < keyQueue.to ? to : Infinity;
@@ -195,7 +195,7 @@ export class ReadyJobs {
 
   /** A lower bound for the offsets that wait behind this leased job; Infinity if none is known. */
   behind({ offset, key }: KeyedJob): number {
-    const keyQueue = this.#lines.get(key);
+    const keyQueue = this.#keyQueues.get(key);
     if (keyQueue === undefined) return Infinity;
     const first = this.#retries.firstWith(key);
     const retry = first === offset ? this.#retries.firstWith(key, offset + 1) : first;
@@ -242,7 +242,7 @@ export class ReadyJobs {
     for (let job = ready.peek(); job !== undefined; job = ready.peek()) {
       const hasKeyQueue = this.#needsKeyQueue(job.key);
       const isNext = hasKeyQueue
-        ? this.#nextOf(job.key, this.#lines.get(job.key)) === job.offset
+        ? this.#nextOf(job.key, this.#keyQueues.get(job.key)) === job.offset
         : this.#isDue(job.offset);
       if (isNext && this.#parts.isFree(job)) return job;
       ready.pop();
@@ -277,12 +277,12 @@ export class ReadyJobs {
    * Makes a key's next job ready, requests a refill, or deletes its key queue if no job is left.
    */
   #advance(key: KeyId): void {
-    const keyQueue = this.#lines.get(key);
+    const keyQueue = this.#keyQueues.get(key);
     const offset = this.#nextOf(key, keyQueue);
     if (offset !== undefined) this.#makeReady(offset, key, keyQueue?.tenant);
     if (keyQueue === undefined || keyQueue.heldCount + keyQueue.offsets.length > 0) return;
     const { from, to } = keyQueue;
-    if (from === Infinity) this.#lines.delete(key);
+    if (from === Infinity) this.#keyQueues.delete(key);
     else if (this.#retries.firstWith(key) === undefined) this.#gaps.push({ key, from, to });
   }
 
@@ -292,10 +292,10 @@ export class ReadyJobs {
 
   #keyQueueOf(key: KeyId): KeyQueue | undefined {
     if (!this.#needsKeyQueue(key)) return undefined;
-    const known = this.#lines.get(key);
+    const known = this.#keyQueues.get(key);
     if (known !== undefined) return known;
     const keyQueue = { key, offsets: [], heldCount: 0, tenant: undefined, from: Infinity, to: 0 };
-    this.#lines.set(key, keyQueue);
+    this.#keyQueues.set(key, keyQueue);
     return keyQueue;
   }
 }

@@ -42,7 +42,7 @@ interface Turn {
 }
 
 export interface TenantQueuesParts extends Pick<ReadyJobsParts, "room"> {
-  readonly lines: ReadyJobs;
+  readonly readyJobs: ReadyJobs;
   readonly loads: Pick<TenantLoads, "runningCount" | "mayStart">;
   /** Finds a gap's first jobs, and the offset after them. Undefined: call `resume` after a read. */
   readonly search: (gap: Gap) => { jobs: readonly KeyedJob[]; to: number } | undefined;
@@ -178,7 +178,7 @@ export class TenantQueues {
 
   /** Moves a tenant's first job to its key queue, or refills it. @returns False if it must wait. */
   #moveOn(tenant: TenantQueue, head: number): boolean {
-    const { lines, room, search, hasSpaceFor, postpone } = this.#parts;
+    const { readyJobs, room, search, hasSpaceFor, postpone } = this.#parts;
     // Only running parked jobs frees space in the table, so the jobs before those must start.
     const isNeeded = this.first !== undefined || head < tenant.parkedTo;
     if (!isNeeded && !hasSpaceFor(head)) return false;
@@ -189,7 +189,7 @@ export class TenantQueues {
     if (tenant.jobs.length > 0) {
       const [, key] = tenant.jobs.splice(0, 2);
       room.jobs += 1;
-      lines.add(head, present(key, "a buffered job has a key"), tenant.key);
+      readyJobs.add(head, present(key, "a buffered job has a key"), tenant.key);
       return true;
     }
     const found = search(tenant);
@@ -200,7 +200,7 @@ export class TenantQueues {
   }
 
   #readyOf({ ready }: TenantQueue): KeyedJob | undefined {
-    return ready && this.#parts.lines.firstIn(ready);
+    return ready && this.#parts.readyJobs.firstIn(ready);
   }
 
   #enqueue(tenant: TenantQueue): void {

@@ -168,7 +168,7 @@ export class KeyGuard {
         throw append.blame?.(error, check.part) ?? error;
       }
     }
-    propose(this.#follow(append, tryName, done));
+    propose(this.#trackInFlight(append, tryName, done));
   }
 
   /**
@@ -241,14 +241,14 @@ export class KeyGuard {
     const index = whole.isStuck ? later.find(log) : whole;
     const to = replica.logs.at(log).endOffset;
     if (index === undefined || index.to < to) {
-      return index === whole ? whole.follow() : later.reach(log, { from: whole.to, to });
+      return index === whole ? whole.catchUp() : later.reach(log, { from: whole.to, to });
     }
     const unknown: string[] = [];
     const taken: TakenId[] = [];
     for (const { rawKey, key, lastOffset, unique } of conditions) {
       const last = index.lastOffset(rawKey);
       // The key's newest record may be in an unreadable part of the log.
-      if (last === null && index !== whole) return whole.follow();
+      if (last === null && index !== whole) return whole.catchUp();
       if (last === undefined) unknown.push(rawKey);
       if (last === undefined || last === lastOffset) continue;
       const actual = last !== null && voids.has(last) ? null : last;
@@ -337,7 +337,11 @@ export class KeyGuard {
   }
 
   /** Keeps an append's keys in `#inFlight` until it's certain whether the append is applied. */
-  #follow({ parts }: GuardedAppend, tryName: string | undefined, done: AppendDone): AppendDone {
+  #trackInFlight(
+    { parts }: GuardedAppend,
+    tryName: string | undefined,
+    done: AppendDone,
+  ): AppendDone {
     const indexed = parts.filter(({ log }) => keepsKeys(this.#replica, log));
     const ends = indexed.map(({ log, records }) => this.#table().add(log, records));
     if (tryName !== undefined) ends.push(this.#table().addTry(tryName));

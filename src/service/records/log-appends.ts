@@ -66,7 +66,7 @@ export class LogAppends {
   async produce(request: CommittedAppend, options?: ProduceOptions): Promise<AppendReceipt>;
   async produce(request: AppendRequest, options?: ProduceOptions): Promise<AppendAnswer>;
   async produce(request: AppendRequest, options: ProduceOptions = {}): Promise<AppendAnswer> {
-    this.#replica.serving.check();
+    this.#replica.outvotedMembers.check();
     const count = this.#check(request);
     const log = this.#log.id;
     request.span?.set(appendAttributes(this.#log.name, count));

@@ -98,7 +98,7 @@ export class LogHandle {
    */
   async find({ signal, span }: ReadOptions): Promise<void> {
     span?.set(readAttributes(this.name));
-    this.#replica.serving.check();
+    this.#replica.outvotedMembers.check();
     if (!this.isGone) return;
     await this.confirm(signal, span);
     this.refuseUnknown();
@@ -109,7 +109,7 @@ export class LogHandle {
    *   `unavailable` if this node has stopped serving.
    */
   refuseUnknown(): void {
-    this.#replica.serving.check();
+    this.#replica.outvotedMembers.check();
     if (!this.isGone) return;
     this.requireTables();
     throw unknownLog("The log was deleted, or never existed.");
@@ -134,7 +134,7 @@ export class LogHandle {
 
   /** Waits until this node has everything that was acknowledged before the call. */
   async confirm(signal?: AbortSignal, span?: Span): Promise<void> {
-    this.#replica.serving.check();
+    this.#replica.outvotedMembers.check();
     const confirming = span?.start("confirmed");
     if (signal?.aborted !== true) {
       const timeoutMs = this.#parts.options.requestTimeoutMs;

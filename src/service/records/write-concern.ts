@@ -85,7 +85,7 @@ export function copiesOf(
     if (writeConcern === 1 && majority > 1) return "leader";
     if (writeConcern <= majority) return "majority";
   }
-  if (replica.copies.isFull) {
+  if (replica.replicationWaits.isFull) {
     throw new ProglogError("overloaded", "Too many appends are waiting for replication. Retry.");
   }
   return writeConcern;
@@ -112,7 +112,7 @@ export async function whenCopied(
     // Register the listener before calling `add`, because `add` may end the wait at once, which
     // removes the listener.
     signal?.addEventListener("abort", leave, { once: true });
-    giveUp = replica.copies.add(index, copies, deadline, ({ isMet, acks }) => {
+    giveUp = replica.replicationWaits.add(index, copies, deadline, ({ isMet, acks }) => {
       signal?.removeEventListener("abort", leave);
       if (isMet) resolve(receipt);
       else reject(tooFewCopies(copies, Math.max(acks, committedOn), receipt, replica.isLeader));

@@ -564,9 +564,9 @@ export class CommitLogs {
     return commitLog.readRaw(id.baseOffset, position, bytes, id.generation);
   }
 
-  /** Deletes the files that a durable checkpoint no longer needs. See `FileRemoval.follow`. */
+  /** Deletes the files that a durable checkpoint no longer needs. See `FileRemoval.removeUnneeded`. */
   async removeTrimmed(checkpoint: Checkpoint): Promise<void> {
-    await this.removal.follow(checkpoint);
+    await this.removal.removeUnneeded(checkpoint);
   }
 
   /** Sets the listener for damage in any log. */

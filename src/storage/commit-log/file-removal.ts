@@ -134,7 +134,7 @@ export class FileRemoval {
    * @param checkpoint It must be durable. After this call, no older one can be used.
    * @throws DiskError; `retry` deletes the remaining files.
    */
-  async follow(checkpoint: Checkpoint): Promise<void> {
+  async removeUnneeded(checkpoint: Checkpoint): Promise<void> {
     this.#durable = checkpoint;
     await this.#inTurn();
   }

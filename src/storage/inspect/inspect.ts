@@ -205,11 +205,11 @@ async function inspectRaftLog(disk: Disk, report: Report): Promise<FoundLog | un
   }
   const found = await report.attempt(() => findRaftLog(disk, raftDirectory));
   if (found === undefined) return undefined;
-  const { places, hardState, tornBytes, configurations } = found;
+  const { locations, hardState, tornBytes, configurations } = found;
   const { term, vote } = hardState;
-  const held = places.isEmpty
+  const held = locations.isEmpty
     ? "no entries"
-    : `entries ${String(places.firstIndex)} to ${String(places.lastIndex)}`;
+    : `entries ${String(locations.firstIndex)} to ${String(locations.lastIndex)}`;
   const voted = vote === "" ? "no vote" : `vote for ${vote}`;
   report.say(`Raft log: ${held}, term ${String(term)}, ${voted}`);
   for (const { index, body } of configurations) {
@@ -295,7 +295,7 @@ async function checkFit(
   const checks = [
     () => checkReaches(raft, checkpoint.raftFile ?? 0),
     () => checkTerm(raft.hardState.term, checkpoint),
-    () => checkFollows(raft.places, checkpoint),
+    () => checkFollows(raft.locations, checkpoint),
     () => checkCovered(raft.coveredIndex, checkpoint),
   ];
   for (const check of checks) await report.attempt(check);

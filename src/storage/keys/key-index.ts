@@ -103,18 +103,18 @@ export class KeyIndex {
   readonly #learnt = new Map<string, number | null>();
   #writing: Promise<void> | undefined;
   #merging: Promise<void> | undefined;
-  #following: Promise<void> | undefined;
+  #catchingUp: Promise<void> | undefined;
   /** The last call of `purge`. It never rejects. No merge starts meanwhile. */
   #purging: Promise<void> | undefined;
   /** Callers of `reach`, with the offsets that they wait for. */
   readonly #reaching = new Map<() => void, number>();
   readonly #closing = new AbortController();
   readonly #evictedKeys: EvictedKeys;
-  /** The offset at which `follow` has last failed to read the log. */
+  /** The offset at which `catchUp` has last failed to read the log. */
   #stuckOffset: number | undefined;
 
   /**
-   * Opens the index, or starts a new one. `follow` then adds the records that aren't indexed yet.
+   * Opens the index, or starts a new one. `catchUp` then adds the records that aren't indexed yet.
    *
    * @throws DiskError; DamageError if the log is damaged where a run ends.
    */
@@ -169,7 +169,7 @@ export class KeyIndex {
 
   /**
    * Adds records that were appended just now. If earlier records are missing, or if the work would
-   * make this turn of the event loop too long, it adds nothing, and `follow` adds them all.
+   * make this turn of the event loop too long, it adds nothing, and `catchUp` adds them all.
    */
   add(batch: RecordBatch): void {
     const isNext = batch.offset === this.to && batch.count <= sliceCount;
@@ -197,15 +197,15 @@ export class KeyIndex {
   }
 
   /** Indexes everything up to the end of the log. @throws DiskError, DamageError */
-  async follow(): Promise<void> {
-    this.#following ??= this.#follow().finally(() => {
-      this.#following = undefined;
+  async catchUp(): Promise<void> {
+    this.#catchingUp ??= this.#indexToEnd().finally(() => {
+      this.#catchingUp = undefined;
     });
-    await this.#following;
+    await this.#catchingUp;
   }
 
   /**
-   * Like `follow`, but it ends at an offset, even if the log keeps growing. It may end too early,
+   * Like `catchUp`, but it ends at an offset, even if the log keeps growing. It may end too early,
    * so the caller must check `to`.
    *
    * @throws ProglogError `unavailable` if the log doesn't reach the offset any more, or if the
@@ -218,7 +218,7 @@ export class KeyIndex {
       await new Promise<void>((resolve, reject) => {
         reached = resolve;
         this.#reaching.set(reached, offset);
-        this.follow().then(resolve, reject);
+        this.catchUp().then(resolve, reject);
       });
     } catch (cause) {
       if (!(cause instanceof DiskError) || cause.fault !== "full") throw cause;
@@ -230,7 +230,7 @@ export class KeyIndex {
     }
   }
 
-  async #follow(): Promise<void> {
+  async #indexToEnd(): Promise<void> {
     const { log } = this.#parts;
     while (this.to < log.endOffset) {
       this.#refuseClosed();
@@ -681,7 +681,7 @@ export class KeyIndex {
   /** Stops all work. What is only in memory is read from the log again after the next start. */
   async close(): Promise<void> {
     this.#closing.abort(new ProglogError("unavailable", "The key index is closed."));
-    await this.#following?.catch(() => undefined);
+    await this.#catchingUp?.catch(() => undefined);
     await this.#writing?.catch(() => undefined);
     await this.#purging;
     while (this.#merging !== undefined) await this.#merging;

@@ -47,7 +47,7 @@ export interface FoundLog {
   /** Files after the active one that have no frames yet, oldest first. */
   readonly unused: { readonly sequence: number; readonly path: string }[];
   hardState: StoredHardState;
-  readonly places: EntryLocations;
+  readonly locations: EntryLocations;
   /** Entries up to this index were replaced by a snapshot's checkpoint. 0 if none were. */
   coveredIndex: number;
   /** The configuration entries in the log, oldest first: the index and the frame's body. */
@@ -126,7 +126,7 @@ function nothingFound(): FoundLog {
     files: [],
     unused: [],
     hardState: { term: 0, vote: "" },
-    places: new EntryLocations(),
+    locations: new EntryLocations(),
     coveredIndex: 0,
     configurations: [],
     timestampMs: 0,
@@ -279,7 +279,7 @@ class Replay {
   }
 
   frame(path: string, bytes: Buffer, header: FrameHeader, position: number): void {
-    const { places, configurations, files } = this.#found;
+    const { locations, configurations, files } = this.#found;
     switch (header.kind) {
       case frameKinds.hardState: {
         const vote = frameBody(bytes, position, header).toString();
@@ -298,7 +298,7 @@ class Replay {
       default:
     }
     const index = header.key;
-    if (!places.isEmpty && (index > places.lastIndex + 1 || index < places.firstIndex)) {
+    if (!locations.isEmpty && (index > locations.lastIndex + 1 || index < locations.firstIndex)) {
       throw new DamageError(
         path,
         position,
@@ -309,7 +309,7 @@ class Replay {
     const file = files.at(-1);
     assert(file !== undefined, "a frame lies in a file");
     const { sequence } = file;
-    places.set(index, { sequence, position, bytes: frameBytesOf(header), term: header.term });
+    locations.set(index, { sequence, position, bytes: frameBytesOf(header), term: header.term });
     file.lastIndex = Math.max(file.lastIndex, index);
     if (header.timestampMs > 0) this.#found.timestampMs = header.timestampMs;
     if (header.kind === frameKinds.configuration) {
@@ -326,9 +326,9 @@ class Replay {
   }
 
   #truncate(from: number): void {
-    const { places, configurations, files } = this.#found;
-    if (from <= places.lastIndex) forgetCut(files, from);
-    places.truncateSuffix(from);
+    const { locations, configurations, files } = this.#found;
+    if (from <= locations.lastIndex) forgetCut(files, from);
+    locations.truncateSuffix(from);
     while ((configurations.at(-1)?.index ?? 0) >= from) configurations.pop();
     if ((this.#found.tooNew?.index ?? -1) >= from) this.#found.tooNew = undefined;
   }

@@ -186,15 +186,15 @@ export class RaftLogStore {
     this.#onSynced = onSynced;
     this.#pool = new RaftFilePool(disk, clock, random, options);
     this.#onFailed = onFailed;
-    this.#locations = found.places;
+    this.#locations = found.locations;
     this.#hardState = found.hardState;
     this.#position = found.files.at(-1)?.end ?? 0;
     this.#durablePosition = this.#position;
-    this.#lastDurableIndex = found.places.lastIndex;
+    this.#lastDurableIndex = found.locations.lastIndex;
   }
 
   /** Where each entry is stored. */
-  get places(): EntryLocations {
+  get locations(): EntryLocations {
     return this.#locations;
   }
 
@@ -536,9 +536,9 @@ export class RaftLogStore {
 
   /** The approximate size, in bytes, of the written entries after this index. */
   bytesAfter(index: number): number {
-    const { places } = this;
-    const first = places.at(Math.max(index + 1, places.firstIndex));
-    const last = places.at(places.lastIndex);
+    const { locations } = this;
+    const first = locations.at(Math.max(index + 1, locations.firstIndex));
+    const last = locations.at(locations.lastIndex);
     if (first === undefined || last === undefined) return 0;
     const between = (last.sequence - first.sequence) * this.#options.fileBytes;
     return Math.max(0, between + last.position + last.bytes - first.position);

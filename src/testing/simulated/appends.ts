@@ -92,7 +92,7 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     this.#parts = parts;
     this.#stream = new SimulatedStream(parts, hostOf(rpcAddr));
     this.#isForwarded = options.isForwarded === true;
-    void this.#follow(
+    void this.#awaitAnswer(
       this.#stream.ask(async (core) =>
         Promise.resolve(clusterRefusal(core, options.clusterId ?? null)),
       ),
@@ -119,7 +119,7 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
       async (core) => this.#append(core, { id, wire }, wait.signal),
       "append",
     );
-    void this.#follow(
+    void this.#awaitAnswer(
       answer.finally(() => this.#patient.delete(id)),
       "data",
     );
@@ -160,7 +160,7 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     });
   }
 
-  async #follow(asked: Promise<unknown>, event: string): Promise<void> {
+  async #awaitAnswer(asked: Promise<unknown>, event: string): Promise<void> {
     try {
       const answer = await asked;
       if (answer instanceof ProglogError) this.#fail(answer);

@@ -264,7 +264,7 @@ export class SimulatedNode {
     if (life === undefined) return;
     const { core, process } = life;
     if (leaves) await core.leave();
-    core.stopMembership();
+    core.stopServices();
     await core.handOver();
     await core.bucket.flush();
     // If the disk fails here, the process ends all the same.

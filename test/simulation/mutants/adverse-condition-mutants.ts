@@ -10,13 +10,13 @@ export const adverseConditionMutants: readonly Mutant[] = [
     find: "this.tenants?.prepare() === true)) continue;",
     replace:
       "this.tenants?.prepare() === true)) continue;\n" +
-      "if (this.#parts.room.jobs < 0 && !this.lines.first && this.lines.isHeld) return undefined;",
+      "if (this.#parts.room.jobs < 0 && !this.readyJobs.first && this.readyJobs.isHeld) return undefined;",
     also: [
       {
         file: "src/service/queues/ready-jobs.ts",
         find: "  /** A line that needs jobs from its gap. */",
         replace:
-          "get isHeld() { return [...this.#lines.values()].some((line) => line.heldCount); }",
+          "get isHeld() { return [...this.#keyQueues.values()].some((line) => line.heldCount); }",
       },
     ],
     needs: ({ limits, badDay }) => badDay?.busyRate === 0.9 && (limits.queues?.aheadMax ?? 0) <= 3,

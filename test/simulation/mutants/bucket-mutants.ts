@@ -10,8 +10,8 @@ export const bucketMutants: readonly Mutant[] = [
     rule: "R-B1",
     why: "a restore can't bring back a log that was trimmed or deleted",
     file: "src/service/bucket/deletion.ts",
-    find: "index <= floor && this.#dates",
-    replace: "this.#dates",
+    find: "index <= floor && this.#deadlines",
+    replace: "this.#deadlines",
   },
   {
     name: "bucket-sweep-ignores-uploads-under-way",

@@ -64,7 +64,7 @@ beforeEach(() => {
       },
     },
     raftLog: {
-      places: new EntryLocations(),
+      locations: new EntryLocations(),
       indexBehind: (bytes: number) => (bytes === 50 ? behindIndex : 1000),
       truncatePrefix: (index: number) => steps.push(`truncate ${String(index)}`),
     } as unknown as RaftLogStore,

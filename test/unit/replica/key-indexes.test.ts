@@ -93,7 +93,7 @@ test("an index is built before anybody uses it, closes its files when it isn't u
   expect(openCount()).toBe(0);
   const again = await indexes.open(1);
   expect(indexes.find(1)).toBe(again);
-  await again.follow();
+  await again.catchUp();
   expect((await again.find({ key: "a" }, 0)).offsets).toHaveLength(batches.length);
   await indexes.close();
 });
@@ -104,7 +104,7 @@ test("an index that can't be opened is opened once the disk works again", async 
   await expect(indexes.open(1)).rejects.toMatchObject({ fault: "io" });
   disk.onCall = undefined;
   const index = await indexes.open(1);
-  await index.follow();
+  await index.catchUp();
   expect(index.to).toBe(batches.length);
   await indexes.close();
 });

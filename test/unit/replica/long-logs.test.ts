@@ -235,7 +235,7 @@ test("an index that is being built is reported, and calls that wait for it say s
   const log = client.log("orders", { create: true });
   const batch = Array.from({ length: 10_000 }, () => ({ key: "a", value: "" }));
   for (let count = 0; count < 11; count += 1) await log.produceBatch(batch);
-  const stuck = vi.spyOn(KeyIndex.prototype, "follow").mockRejectedValueOnce(new Error("not now"));
+  const stuck = vi.spyOn(KeyIndex.prototype, "catchUp").mockRejectedValueOnce(new Error("not now"));
   let go = (): void => undefined;
   stuck.mockReturnValue(new Promise((resolve) => (go = resolve)));
   onTestFinished(() => stuck.mockRestore());

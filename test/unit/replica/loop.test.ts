@@ -133,7 +133,7 @@ class Bench {
       raftLog: Object.assign(this.raftLog, {
         indexBehind: () => 0,
         truncatePrefix: nothing,
-        places: { at: nothing },
+        locations: { at: nothing },
         read: async () => Promise.reject(new DamageError("raft/1.raft", 4096, "damaged")),
         append: (_append: unknown, done: () => void) => {
           this.#syncs.push(done);
@@ -265,7 +265,7 @@ class Bench {
   copies(index: number, timeoutMs = 60_000): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const deadline = this.clock.now() + timeoutMs;
-      this.replica.copies.add(index, 3, deadline, ({ isMet }) => {
+      this.replica.replicationWaits.add(index, 3, deadline, ({ isMet }) => {
         if (isMet) resolve(undefined);
         else reject(new ProglogError("outcome-unknown", "There are too few copies."));
       });

@@ -37,7 +37,7 @@ test("later writes don't prolong the wait for an entry that takes long", () => {
   const world = leader(1, true);
   world.clock.advance(11);
   world.batcher.add(() => (world.ran += "c"));
-  world.batcher.follow();
+  world.batcher.maybeRelease();
   expect(world.ran).toBe("");
   world.clock.advance(1);
   expect(world.ran).toBe("abc");
@@ -46,7 +46,7 @@ test("later writes don't prolong the wait for an entry that takes long", () => {
 test("the wait ends with the backlog, and leaves no timer", () => {
   const world = leader(1, true);
   world.hasBacklog = false;
-  world.batcher.follow();
+  world.batcher.maybeRelease();
   expect([world.ran, world.clock.pendingCount]).toEqual(["ab", 0]);
 });
 

@@ -129,7 +129,7 @@ describe("a recovery", () => {
       await recover({ ...partsOf(disk), acceptsDamage: true });
       expect(await findRaftLog(disk.crash("lose-unsynced"), "raft")).toMatchObject({
         hardState: { term: 1 },
-        places: { isEmpty: true },
+        locations: { isEmpty: true },
       });
     },
   );

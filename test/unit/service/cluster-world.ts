@@ -141,9 +141,9 @@ export class ClusterWorld {
       timestampsAheadMs: 0,
       keys: { building: () => [] },
       background: { failing: [] },
-      leadWatch: { commits: { waitMs: 0, slowLeaderCount: 0 }, failureOf: () => undefined },
+      leaderHealth: { commits: { waitMs: 0, slowLeaderCount: 0 }, failureOf: () => undefined },
       state: { keyMemory: () => ({ count: 0, oldestAgeMs: 0, hasForgotten: false }) },
-      serving: { isOutvoted: false },
+      outvotedMembers: { isOutvoted: false },
       nowMs: () => this.#clock.wallNow(),
       addresses: {
         current: (member: Member) => this.heard.get(member.id) ?? member,

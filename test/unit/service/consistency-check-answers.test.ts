@@ -20,10 +20,10 @@ function start(answers: Record<string, object | undefined>, heardFormat = format
   const digest = { tables: { logs: 1, cursors: 1 }, logs: {} };
   const task = { periodic: vi.fn(), forget: vi.fn(), succeeded: vi.fn(), failed: vi.fn() };
   const state = { clusterId: "c", appliedIndex: 5 };
-  const serving = { isOutvoted: false, stop: vi.fn(), noteOutvoted: vi.fn() };
+  const outvotedMembers = { isOutvoted: false, stop: vi.fn(), noteOutvoted: vi.fn() };
   const replica = {
     state,
-    serving,
+    outvotedMembers,
     snapshotCount: 0,
     appliedIndex: 5,
     onChange: vi.fn(),
@@ -48,13 +48,13 @@ function start(answers: Record<string, object | undefined>, heardFormat = format
     signal: new AbortController().signal,
     intervalMs: 1000,
   };
-  const comparing = new ConsistencyCheck(parts as unknown as ConsistencyCheckParts);
-  comparing.start();
+  const consistencyCheck = new ConsistencyCheck(parts as unknown as ConsistencyCheckParts);
+  consistencyCheck.start();
   const check = async (): Promise<void> => {
     clock.advance(1500);
     await task.periodic.mock.calls[0]?.[1]();
   };
-  return { comparing, serving, disk, alarmed, check };
+  return { consistencyCheck, outvotedMembers, disk, alarmed, check };
 }
 
 test.each([
@@ -68,12 +68,12 @@ test.each([
   [{}, false],
   [undefined, false],
 ])("the deciding answer %j stops a node: %s", async (c, isStopped) => {
-  const { comparing, serving, disk, check } = start({ b: other, c });
+  const { consistencyCheck, outvotedMembers, disk, check } = start({ b: other, c });
   await check();
-  expect(serving.stop).toHaveBeenCalledTimes(Number(isStopped));
-  expect(comparing.isUndisputed).toBe(false);
+  expect(outvotedMembers.stop).toHaveBeenCalledTimes(Number(isStopped));
+  expect(consistencyCheck.isUndisputed).toBe(false);
   expect(await loadOutvoted({ disk: disk.crash("lose-unsynced"), identity })).toEqual(
-    isStopped ? comparing.difference : undefined,
+    isStopped ? consistencyCheck.difference : undefined,
   );
 });
 
@@ -81,28 +81,28 @@ test.each([
   [formatVersionMax, "outvoted"],
   [formatVersionMax - 1, "mixed-releases"],
 ])("beside an absent member of format %i, the verdict is %s", async (format, verdict) => {
-  const { comparing, serving, check } = start(
+  const { consistencyCheck, outvotedMembers, check } = start(
     { b: other, c: other, d: other, e: undefined },
     format,
   );
   await check();
-  expect(comparing.difference?.verdict).toBe(verdict);
-  expect(serving.stop).toHaveBeenCalledTimes(Number(verdict === "outvoted"));
+  expect(consistencyCheck.difference?.verdict).toBe(verdict);
+  expect(outvotedMembers.stop).toHaveBeenCalledTimes(Number(verdict === "outvoted"));
 });
 
 test("a node is undisputed only once a majority agrees, with no alarm meanwhile", async () => {
   const answers: Record<string, object | undefined> = { b: {}, c: undefined, d: undefined };
-  const { comparing, check } = start(answers);
+  const { consistencyCheck, check } = start(answers);
   await check();
-  expect(comparing.isUndisputed).toBe(false);
+  expect(consistencyCheck.isUndisputed).toBe(false);
   answers["c"] = {};
   await Promise.all([
     check(),
-    comparing.answer({ index: 5, isAlarm: true, wantsLogs: false, wantsTables: false }),
+    consistencyCheck.answer({ index: 5, isAlarm: true, wantsLogs: false, wantsTables: false }),
   ]);
-  expect(comparing.isUndisputed).toBe(false);
+  expect(consistencyCheck.isUndisputed).toBe(false);
   await check();
-  expect(comparing.isUndisputed).toBe(true);
+  expect(consistencyCheck.isUndisputed).toBe(true);
 });
 
 test("an outvoted member is alarmed, and avoided until it agrees and serves", async () => {
@@ -110,15 +110,15 @@ test("an outvoted member is alarmed, and avoided until it agrees and serves", as
     b: { isAlarmed: true },
     c: { ...other, isAlarmed: true },
   };
-  const { serving, alarmed, check } = start(answers);
+  const { outvotedMembers, alarmed, check } = start(answers);
   await check();
   expect(alarmed).toEqual(["c"]);
   for (const isOutvoted of [true, false]) {
-    expect(serving.noteOutvoted).toHaveBeenLastCalledWith("c", true);
+    expect(outvotedMembers.noteOutvoted).toHaveBeenLastCalledWith("c", true);
     answers["c"] = { isOutvoted };
     await check();
   }
-  expect(serving.noteOutvoted).toHaveBeenLastCalledWith("c", false);
+  expect(outvotedMembers.noteOutvoted).toHaveBeenLastCalledWith("c", false);
 });
 
 test("the verdict is saved after a failed write, and counts only for this node", async () => {

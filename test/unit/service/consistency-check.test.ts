@@ -55,7 +55,7 @@ async function start(nodes = 3, intervalMs = compareMs) {
     },
     stopped: () =>
       cluster.nodes
-        .filter((node) => node.life?.core.replica.serving.isOutvoted)
+        .filter((node) => node.life?.core.replica.outvotedMembers.isOutvoted)
         .map(({ name }) => name),
   };
 }
@@ -164,8 +164,11 @@ test("a member is compared soon after its start, and after a snapshot", async ()
   await cluster.advance(1000);
   cluster.heal();
   await cluster.advance(8000);
-  const { replica, comparing } = coreOf(follower);
-  expect([replica.snapshotCount, comparing.comparedIndex]).toEqual([1, replica.appliedIndex]);
+  const { replica, consistencyCheck } = coreOf(follower);
+  expect([replica.snapshotCount, consistencyCheck.comparedIndex]).toEqual([
+    1,
+    replica.appliedIndex,
+  ]);
   addCursor(follower);
   await orders.produce("more", { w: "all" });
   await cluster.settle();
@@ -187,8 +190,8 @@ test.each([2, 3])("nobody stops if all %i members differ", async (nodes) => {
 test("nobody stops in a mixed cluster, and its old leader needn't take part", async () => {
   const { cluster, leader, follower, compare, findings, stopped } = await start(5);
   const { self, core } = present(leader.life, "it runs");
-  core.comparing.answer = async () => Promise.reject(new ProglogError("not-found", "Old."));
-  core.stopMembership();
+  core.consistencyCheck.answer = async () => Promise.reject(new ProglogError("not-found", "Old."));
+  core.stopServices();
   for (const node of cluster.followers()) coreOf(node).replica.hearAddress({ ...self, format: 4 });
   addCursor(follower);
   await compare();
@@ -214,11 +217,11 @@ test("members find a common entry under constant load, and write nothing when id
   const { replica } = coreOf(leader);
   const before = replica.appliedIndex;
   const compared = (): number[] =>
-    cluster.nodes.map((node) => coreOf(node).comparing.comparedIndex);
+    cluster.nodes.map((node) => coreOf(node).consistencyCheck.comparedIndex);
   // These calls are slower than Raft's messages, so the first try always comes too late.
-  for (const { comparing } of cluster.nodes.map(coreOf)) {
-    const answer = comparing.answer.bind(comparing);
-    comparing.answer = async (request) =>
+  for (const { consistencyCheck } of cluster.nodes.map(coreOf)) {
+    const answer = consistencyCheck.answer.bind(consistencyCheck);
+    consistencyCheck.answer = async (request) =>
       cluster.clock.sleep(300).then(async () => answer(request));
   }
   const untilMs = cluster.nowMs + 3 * compareMs;

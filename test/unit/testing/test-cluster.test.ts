@@ -319,7 +319,7 @@ describe("an append with a write concern", () => {
     const cluster = await started();
     const log = cluster.client();
     cluster.followers()[0]?.crash();
-    const waiting = (): number => leaderOf(cluster).life?.core.replica.copies.count ?? 0;
+    const waiting = (): number => leaderOf(cluster).life?.core.replica.replicationWaits.count ?? 0;
     const stop = new AbortController();
     const given = errorOf(log.produce("x", { w: "all", signal: stop.signal }));
     await cluster.until(() => waiting() === 1);

@@ -60,7 +60,11 @@ export class Program {
   async run(job: Job): Promise<Buffer | undefined> {
     const { words, hasResults, warn } = this.#parts;
     const errors = new ErrorText();
-    const { failure, isWhole, result } = await this.#follow(await this.#start(job), errors, job);
+    const { failure, isWhole, result } = await this.#collectOutput(
+      await this.#start(job),
+      errors,
+      job,
+    );
     if (hasResults && result === undefined)
       throw new GiveUp(`The output is too large for a result: over ${resultBytesMax} bytes.`);
     job.signal.throwIfAborted();
@@ -79,7 +83,7 @@ export class Program {
   }
 
   /** Resolves when the processes are gone, and their output is kept or written. */
-  async #follow(group: ProcessGroup, errors: ErrorText, { signal }: Job) {
+  async #collectOutput(group: ProcessGroup, errors: ErrorText, { signal }: Job) {
     const { session, outlets, hasResults, isConcurrent } = this.#parts;
     const pass = isConcurrent ? passLines : passBytes;
     const late = new AbortController();

@@ -99,14 +99,14 @@ export class AppendQueue<Call extends AppendCall> {
     toResult: (receipt: BatchReceipt) => Result,
     move?: PendingStep,
   ): Promise<Result> {
-    const { lane, limits, transport, traceparent, sequenceOf } = this.#parts;
+    const { callTracker, limits, transport, traceparent, sequenceOf } = this.#parts;
     if (this.#closed !== undefined) throw unsent.givenUp(this.#closed);
     if (call.count === 0) throw invalid("A batch must have at least one record.");
     const signal = signalOf(options.signal);
     if (options !== noOptions) checkAppendOptions(options);
     if (signal?.aborted === true) throw unsent.givenUp({ type: "aborted", reason: signal.reason });
     const mayOffer = move !== undefined && call.fitsSeries;
-    call.move = move && lane.behindEarlier(move);
+    call.move = move && callTracker.behindEarlier(move);
     const isPlain = options === noOptions && sequenceOf === undefined;
     const checks = isPlain ? noChecks : this.#applyOptions(call, options);
     // Round the time, because JavaScript engines store a fraction as a separate object.
@@ -116,7 +116,11 @@ export class AppendQueue<Call extends AppendCall> {
     this.backlog.add(call);
     const share = Math.max(call.size / limits.batchBytesMax, call.count / limits.batchRecordsMax);
     const amount = this.backlog.amountOf(call);
-    call.place = lane.enter(call, { share, amount }, mayOffer ? this.#offerOf(call) : undefined);
+    call.place = callTracker.enter(
+      call,
+      { share, amount },
+      mayOffer ? this.#offerOf(call) : undefined,
+    );
     const settled = call.promise(toResult);
     if (signal !== undefined) this.#listen(call, signal);
     this.#openCount += 1;
@@ -180,8 +184,8 @@ export class AppendQueue<Call extends AppendCall> {
    * cover all those calls.
    */
   #offerOf(call: Call): OwnOffer | undefined {
-    const { lane, log } = this.#parts;
-    if (lane.readiness !== log.readiness) return undefined;
+    const { callTracker, log } = this.#parts;
+    if (callTracker.readiness !== log.readiness) return undefined;
     const { count } = call;
     return {
       call,
@@ -239,9 +243,9 @@ export class AppendQueue<Call extends AppendCall> {
    */
   #settle(call: Call, result: BatchReceipt | ProglogError, isOwnChoice = false): void {
     if (call.isSettled) return;
-    const { lane, transport } = this.#parts;
+    const { callTracker, transport } = this.#parts;
     const hasFailed = result instanceof ProglogError;
-    if (call.place !== undefined) lane.leave(call.place, isOwnChoice ? undefined : result);
+    if (call.place !== undefined) callTracker.leave(call.place, isOwnChoice ? undefined : result);
     if (call.state === "batched") call.go("batched", "settled");
     else this.backlog.remove(call);
     if (hasFailed) this.batches.ids.abandonShared(call.delivery);

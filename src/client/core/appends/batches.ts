@@ -42,7 +42,7 @@ export interface BatchesParts {
   /** The producer's id. */
   readonly id: () => string;
   readonly log: LogLookup;
-  readonly lane: CallTracker;
+  readonly callTracker: CallTracker;
   readonly position: KnownPosition;
   readonly limits: BatchLimits & { readonly appendsInFlightMax: number };
   readonly transport: AppendTransport;
@@ -93,7 +93,7 @@ export class Batches<Call extends AppendCall> {
     this.#parts = parts;
     this.#backlog = backlog;
     this.#owner = owner;
-    this.#areIndependent = !parts.lane.isOrdered && parts.limits.appendsInFlightMax > 1;
+    this.#areIndependent = !parts.callTracker.isOrdered && parts.limits.appendsInFlightMax > 1;
     this.ids = new ProducerIds(parts.log, parts.id);
   }
 
@@ -208,10 +208,10 @@ export class Batches<Call extends AppendCall> {
 
   /** Makes a batch or a series from the backlog. @returns False if its calls must wait. */
   #form(): boolean {
-    const { limits, lane, position, transport } = this.#parts;
+    const { limits, callTracker, position, transport } = this.#parts;
     const { first } = this.#backlog;
     const line = this.#queue;
-    const isChained = lane.isOrdered && line.length > 0;
+    const isChained = callTracker.isOrdered && line.length > 0;
     if (first === undefined || first.isHeld || line.length >= limits.appendsInFlightMax)
       return false;
     if (this.#nextOrdinal - (line[0]?.ordinal ?? Infinity) >= rememberedAppends) return false;
@@ -219,7 +219,8 @@ export class Batches<Call extends AppendCall> {
     if ((isChained && !this.#continuesChain(first)) || !transport.takesBatch(isChained))
       return false;
     const count = line.length > 0 || this.#areIndependent ? 0 : this.#backlog.seriesCount(limits);
-    const hasKey = first.options.idempotencyKey !== undefined || (lane.isOrdered && count > 0);
+    const hasKey =
+      first.options.idempotencyKey !== undefined || (callTracker.isOrdered && count > 0);
     if (hasKey && position.isStale) return !this.#waitFor(position.renew());
     if (count > 1 && this.#hasSeries) this.#formSeries(count);
     else this.#take(this.ids.idOf()).isChained = isChained || undefined;
@@ -231,7 +232,7 @@ export class Batches<Call extends AppendCall> {
    * remembers only a few appends per id (ADR-0096).
    */
   #formSeries(callCount: number): void {
-    let nth = this.#parts.lane.isOrdered ? 0 : 1;
+    let nth = this.#parts.callTracker.isOrdered ? 0 : 1;
     for (let left = callCount; left > 0 && this.#queue.length < seriesCountMax;) {
       const batch = this.#take(this.ids.idOf(nth), left);
       assert(batch.calls[0]?.fitsSeries === true, "a series carries all terms of its calls");
@@ -269,8 +270,9 @@ export class Batches<Call extends AppendCall> {
    * stream without saying which batch was too large.
    */
   #fitsChain(call: Call | undefined): boolean {
-    const { lane, limits } = this.#parts;
-    if (call === undefined || !lane.isOrdered || limits.appendsInFlightMax === 1) return false;
+    const { callTracker, limits } = this.#parts;
+    if (call === undefined || !callTracker.isOrdered || limits.appendsInFlightMax === 1)
+      return false;
     const isPlain = !call.isAlone && !call.endsBatch && call.options.w === undefined;
     return isPlain && call.size <= limits.batchBytesMax;
   }
@@ -339,7 +341,8 @@ export class Batches<Call extends AppendCall> {
       return;
     }
     this.#seriesFailures = 0;
-    const isMixed = this.#parts.lane.isOrdered && batches.some(({ delivery }) => !delivery.isNamed);
+    const isMixed =
+      this.#parts.callTracker.isOrdered && batches.some(({ delivery }) => !delivery.isNamed);
     const lastTaken = answer.findLastIndex(({ outcome }) => outcome !== "not_applied");
     for (const [nth, batch] of batches.entries()) {
       const result = answer[nth] ?? { outcome: "unknown", code: "outcome-unknown" };
@@ -445,7 +448,7 @@ export class Batches<Call extends AppendCall> {
     if (batch.state === "done") return;
     this.#leave(batch);
     const { mayBeApplied, isNamed } = batch.delivery;
-    if (mayBeApplied && !isNamed && this.#parts.lane.isOrdered) this.ids.abandon(batch.name);
+    if (mayBeApplied && !isNamed && this.#parts.callTracker.isOrdered) this.ids.abandon(batch.name);
     this.#backlog.release(batch.calls);
   }
 

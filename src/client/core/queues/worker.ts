@@ -173,7 +173,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   #resolveReady: (() => void) | undefined;
   /** Called when a slot may have become free, or the worker starts to close. */
   #wake: (() => void) | undefined;
-  #unfollow: (() => void) | undefined;
+  #endIdleWait: (() => void) | undefined;
 
   /** @throws ProglogError `invalid-request`; `unavailable` if the client is closed. */
   constructor(parts: WorkerParts, handler: (job: Job) => unknown, options: WorkOptions<Job>) {
@@ -203,7 +203,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     const { concurrency = Number.NaN } = options as Partial<typeof options>;
     checkRange("concurrency", concurrency, "Option concurrency");
     this.#concurrency = concurrency;
-    this.#follow();
+    this.#beginIdleWait();
     this.#wake?.();
   }
 
@@ -216,7 +216,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     if (this.#state === "working") this.#state = "closing";
     const stop = (): void => this.#joined?.attempts.stopAll(closingReason());
     this.#after(Math.min(graceMs, 2 ** 31 - 1), stop);
-    this.#follow();
+    this.#beginIdleWait();
     this.#changed();
     await this.closed.catch(() => undefined);
   }
@@ -292,7 +292,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
 
   /** Fetches jobs. A full worker asks for 0 jobs, because a new leader waits to hear from it. */
   async #fetch({ fetcher }: Joined<Job>): Promise<Batch | undefined> {
-    if (this.#unfollow === undefined) this.#follow();
+    if (this.#endIdleWait === undefined) this.#beginIdleWait();
     const freeSlots = this.#freeSlots;
     const max = this.#prefetch.wanted(freeSlots);
     // Jobs that the worker has to give back would still count towards the queue's `startsMax`.
@@ -310,7 +310,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     const clock = this.#clock;
     const { leases } = joined;
     const [startMs, limitMs] = [clock.now(), blockMsMax(leases.leaseMs)];
-    this.#follow();
+    this.#beginIdleWait();
     const count = await this.#startAll(joined, batch, Math.min(batch.untilMs, startMs + limitMs));
     // Quick handlers end in this turn, so the next call can fill their slots too.
     await nextTurn(clock);
@@ -376,7 +376,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
 
   async #live(open: OpenCall): Promise<void> {
     const { signal } = this.#ended;
-    this.#follow();
+    this.#beginIdleWait();
     // A program may start a new worker whenever one ends. If they ended without a turn of the event
     // loop, the process would freeze. This wait fails only if a test's cluster has closed.
     await this.#parts.calls.attend(nextTurn(this.#clock)).catch(() => undefined);
@@ -387,7 +387,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     for (const timer of this.#timers) timer.cancel();
     this.#releaseAppends?.();
     this.#joined?.leases.end();
-    this.#unfollow?.();
+    this.#endIdleWait?.();
     open.end();
     if (this.#failure !== undefined) throw this.#failure.error;
   }
@@ -445,11 +445,11 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   };
 
   /** Lets a test cluster's clock advance while the worker waits for a job, as for a consumer. */
-  #follow(): void {
-    this.#unfollow?.();
+  #beginIdleWait(): void {
+    this.#endIdleWait?.();
     if (this.#ended.signal.aborted) return;
-    const next = new Promise<void>((resolve) => (this.#unfollow = resolve));
-    this.#parts.calls.attend(next, "follow").catch(() => (this.#unfollow = undefined));
+    const next = new Promise<void>((resolve) => (this.#endIdleWait = resolve));
+    this.#parts.calls.attend(next, "follow").catch(() => (this.#endIdleWait = undefined));
   }
 }
 

@@ -37,7 +37,7 @@ export interface LinkParts {
   /** Used to send a series, and to refresh the token. */
   readonly nodes: Pick<ClientChannels, "to" | "tokens">;
   readonly watch: LeaderWatch;
-  readonly lane: CallTracker;
+  readonly callTracker: CallTracker;
   readonly log: LogLookup;
   readonly clock: Clock;
   readonly random: Random;
@@ -376,7 +376,7 @@ export class ProducerLink implements AppendTransport {
     if (batch.isChained !== undefined) this.#canChain = response.canChain === true;
     this.#failures = 0;
     this.#parts.servers.succeeded(address);
-    const wasFull = this.#queue().backlog.isFull || this.#parts.lane.readiness.isFull;
+    const wasFull = this.#queue().backlog.isFull || this.#parts.callTracker.readiness.isFull;
     const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
     this.#batches.applied(batch, { offset, count, timestampMs, duplicate });
     // If the program is blocked by back-pressure, no more calls will join, so send at once.

@@ -145,13 +145,13 @@ export class Producer implements AsyncDisposable {
     this.#nextSequence = options.sequence;
     this.#parts = parts;
     this.#calls = parts.log.calls;
-    const { log, lane, keys, traceparent, servers } = parts;
+    const { log, callTracker, keys, traceparent, servers } = parts;
     const hasOwnBuffer = options.bufferedBytesMax !== undefined;
     this.#link = new ProducerLink({ limits, ...parts }, () => this.#queue);
     this.#queue = new AppendQueue<ProduceCall>({
       id: () => this.id,
       log,
-      lane,
+      callTracker,
       traceparent,
       position: servers.position,
       transport: this.#link,
@@ -235,7 +235,7 @@ export class Producer implements AsyncDisposable {
    * ```
    */
   ready(options: { readonly signal?: AbortSignal | undefined } = noOptions): Promise<void> {
-    const { readiness } = this.#parts.lane;
+    const { readiness } = this.#parts.callTracker;
     const { backlog } = this.#queue;
     if (options === noOptions && !backlog.isFull && !readiness.isFull) return isReady;
     return readiness.wait(this.#calls, options, this.#isClosed ? undefined : backlog);

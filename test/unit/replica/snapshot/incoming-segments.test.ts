@@ -38,22 +38,22 @@ async function open() {
 
 test("a segment that the next member has in another length is completed or cut", async () => {
   const { incoming, stored, finish } = await open();
-  await incoming.follow(checkpointWith(200));
+  await incoming.adoptCheckpoint(checkpointWith(200));
   await incoming.take({ ...id, position: 0, data: whole.subarray(0, 200) });
   await finish();
-  await incoming.follow(checkpointWith(300));
+  await incoming.adoptCheckpoint(checkpointWith(300));
   await expect(finish()).rejects.toThrow("incomplete");
   await incoming.take({ ...id, position: 200, data: whole.subarray(200) });
   await finish();
   expect(stored()).toEqual(whole);
-  await incoming.follow(checkpointWith(100));
+  await incoming.adoptCheckpoint(checkpointWith(100));
   await finish();
   expect(stored()).toEqual(whole.subarray(0, 100));
 });
 
 test("a complete segment with a wrong byte is fetched again from its start", async () => {
   const { incoming, stored, finish } = await open();
-  await incoming.follow(checkpointWith(200));
+  await incoming.adoptCheckpoint(checkpointWith(200));
   const wrong = Buffer.from(whole.subarray(0, 200)).fill(0, 7, 8);
   await expect(incoming.take({ ...id, position: 0, data: wrong })).rejects.toThrow("damaged");
   expect(incoming.held()).toEqual([{ ...id, bytes: 0, checksum: 0 }]);
@@ -64,9 +64,9 @@ test("a complete segment with a wrong byte is fetched again from its start", asy
 
 test("a member may send a segment from its start, although a longer part of it is here", async () => {
   const { incoming, stored, finish } = await open();
-  await incoming.follow(checkpointWith(300));
+  await incoming.adoptCheckpoint(checkpointWith(300));
   await incoming.take({ ...id, position: 0, data: whole.subarray(0, 250) });
-  await incoming.follow(checkpointWith(100));
+  await incoming.adoptCheckpoint(checkpointWith(100));
   await incoming.take({ ...id, position: 0, data: whole.subarray(0, 100) });
   await finish();
   expect(stored()).toEqual(whole.subarray(0, 100));
@@ -81,7 +81,7 @@ test.each([
   "refuses a chunk that %s, and keeps what has arrived",
   async (_what, baseOffset, position, end) => {
     const { incoming, stored } = await open();
-    await incoming.follow(checkpointWith(200));
+    await incoming.adoptCheckpoint(checkpointWith(200));
     await incoming.take({ ...id, position: 0, data: whole.subarray(0, 100) });
     const chunk = { log: 0, baseOffset, position, data: whole.subarray(position, end) };
     await expect(incoming.take(chunk)).rejects.toThrow("arrived out of order");
@@ -93,9 +93,12 @@ test("a finished transfer survives a power cut, and has only the segments of its
   const { disk, incoming, finish } = await open();
   await disk.syncDirectory("");
   const other = { log: 3, baseOffset: 0 };
-  await incoming.follow({ ...emptyCheckpoint, segments: [refOf(other, whole), refOf(id, whole)] });
+  await incoming.adoptCheckpoint({
+    ...emptyCheckpoint,
+    segments: [refOf(other, whole), refOf(id, whole)],
+  });
   for (const segment of [other, id]) await incoming.take({ ...segment, position: 0, data: whole });
-  await incoming.follow(checkpointWith(300));
+  await incoming.adoptCheckpoint(checkpointWith(300));
   await finish();
   expect([...incoming.names()]).toEqual([incomingName(id)]);
   const after = disk.crash("lose-unsynced");
@@ -107,7 +110,7 @@ test("a segment that is read in several parts keeps its length and checksum", as
   const { disk, incoming } = await open();
   const large = Buffer.alloc(2 * 1024 * 1024 + 1, whole);
   const named = { log: 3, baseOffset: 9 };
-  await incoming.follow({ ...emptyCheckpoint, segments: [refOf(named, large)] });
+  await incoming.adoptCheckpoint({ ...emptyCheckpoint, segments: [refOf(named, large)] });
   await incoming.take({ ...named, position: 0, data: large });
   await incoming.close();
   const held = [{ ...named, bytes: large.length, checksum: crc32(large) }];
@@ -129,7 +132,7 @@ test("only the tail of an active segment is stored, and a later transfer continu
     const incoming = await IncomingSegments.open(disk, new AbortController().signal, active);
     const position = end - 100;
     expect(incoming.held()).toMatchObject([{ bytes: position }]);
-    await incoming.follow(checkpointWith(end));
+    await incoming.adoptCheckpoint(checkpointWith(end));
     await incoming.take({ ...id, position, data: whole.subarray(position, end) });
     await incoming.finish(() => false);
     expect(incoming.names().size).toBe(0);
@@ -143,7 +146,7 @@ test("an active segment that differs from the snapshot's is fetched from its sta
   const active = [refOf(id, Buffer.alloc(100))];
   const reopen = async () => IncomingSegments.open(disk, new AbortController().signal, active);
   const incoming = await reopen();
-  await incoming.follow(checkpointWith(300));
+  await incoming.adoptCheckpoint(checkpointWith(300));
   const tail = { ...id, position: 100, data: whole.subarray(100) };
   await expect(incoming.take(tail)).rejects.toThrow("damaged");
   await incoming.close();

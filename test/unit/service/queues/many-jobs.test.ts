@@ -15,7 +15,7 @@ async function startWithKeys() {
   const keepKeys = async () => world.cluster.client().createLog(named.log, { keys: true });
   const indexAll = async () => {
     const index = await world.run(replica.keys.open(1));
-    await world.run(index.follow());
+    await world.run(index.catchUp());
     return { pages: vi.spyOn(jobs, "select"), finds: vi.spyOn(index, "find") };
   };
   return { ...world, keepKeys, indexAll };

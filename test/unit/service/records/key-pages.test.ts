@@ -27,7 +27,7 @@ async function withKeys(
 ): Promise<World> {
   const world = await startPagedLog(recentMax, width);
   for (const key of keys) world.log.put(key);
-  await world.index.follow();
+  await world.index.catchUp();
   return world;
 }
 
@@ -109,7 +109,7 @@ describe("a page of keys", () => {
   test("passes 100 000 tombstones in short pages, and lets other work run", async () => {
     const world = await withKeys(["a", "z"]);
     for (const key of numbered(100_000)) world.log.put(key, "");
-    await world.index.follow();
+    await world.index.catchUp();
     let [inTurn, most] = [0, 0];
     world.onRead = () => {
       world.clock.advance(10);
@@ -238,7 +238,7 @@ describe.each(widths)("long keys with the same $startBytes bytes", (width) => {
     expect(await decodedBytes(page)).toBeLessThan(10_000);
     const later = `${start}005000`.padEnd(300, "x");
     world.log.put(later);
-    await world.index.follow();
+    await world.index.catchUp();
     await world.index.write();
     expect((await page()).records[0]?.key).toBe(later);
   });
@@ -258,7 +258,7 @@ describe("during a page", () => {
     for (const key of "abc") world.log.put(key, "");
     once(world, async () => {
       for (const key of ["dd", "d", "e", "f"]) world.log.put(key);
-      await world.index.follow();
+      await world.index.catchUp();
       await world.index.write();
     });
     expect(await world.keys({ limit: 2 })).toMatchObject({

@@ -94,11 +94,11 @@ describe.each([{ key: "mine" }, { keyPrefix: "mi" }])("a read of %j", (match) =>
         for (let at = 0; at < 100; at += 10) {
           log.append(others(10).map((key, nth) => (mine.includes(at + nth) ? "mine" : key)));
         }
-        await index.follow();
+        await index.catchUp();
         log.startOffset = startOffset;
         // With its next file, the index drops the files of trimmed records.
         log.append(others(30));
-        await index.follow();
+        await index.catchUp();
         await index.write();
         const found: number[] = [];
         const isWhole = await readAll(log, readerOf(log, index, match), from, (offset) => {
@@ -117,7 +117,7 @@ describe.each([{ key: "mine" }, { keyPrefix: "mi" }])("a read of %j", (match) =>
     log.append(others(20));
     log.startOffset = 21;
     const index = await indexOf(log);
-    await index.follow();
+    await index.catchUp();
     expect(await readerOf(log, index, match).next(0, 1024)).toBeUndefined();
   });
 
@@ -140,7 +140,7 @@ describe.each([{ key: "mine" }, { keyPrefix: "mi" }])("a read of %j", (match) =>
     const log = new Log();
     log.append(others(60_000).map((key, nth) => (nth % every === 0 ? "mine" : key)));
     const index = await indexOf(log);
-    await index.follow();
+    await index.catchUp();
     log.readCount = 0;
     let [count, last] = [0, 0];
     const most = await mostInATurn(
@@ -166,7 +166,7 @@ test.each([1, 100])("100 000 keys in %i batches are indexed in many turns", asyn
     () => index.to,
     async () => {
       for (const batch of batches) index.add(batch);
-      await index.follow();
+      await index.catchUp();
     },
   );
   expect(index.to).toBe(100_000);

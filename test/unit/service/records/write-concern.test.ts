@@ -92,12 +92,12 @@ test("an append stops waiting for copies when its caller leaves, even before the
   const gone = new AbortController();
   const terms = { signal: gone.signal };
   const first = failure(log.produce(request("a", "all", { timeoutMs: 60_000 }), terms));
-  await until(() => (leader.copies.count === 1 ? 1 : undefined));
+  await until(() => (leader.replicationWaits.count === 1 ? 1 : undefined));
   const early = failure(log.produce(request("b", 3, { timeoutMs: 60_000 }), terms));
   gone.abort();
   expect(await first).toMatchObject({ code: "write-concern-timeout", fields: { offset: 0 } });
   expect(await early).toMatchObject({ code: "write-concern-timeout", fields: { offset: 1 } });
-  expect(leader.copies.isEmpty).toBe(true);
+  expect(leader.replicationWaits.isEmpty).toBe(true);
 });
 
 test("an append whose copies exist at once leaves no listener on a longer-lived signal", async () => {
@@ -188,7 +188,7 @@ test("a learner's copy counts, beyond the majority of voters", async () => {
 function leaderOf(voterCount: number, learnerCount: number): Replica {
   const members = (count: number) => Array.from({ length: count }, (_, at) => ({ id: `m${at}` }));
   const configuration = { voters: members(voterCount), learners: members(learnerCount) };
-  const replica = { status: () => ({ configuration }), copies: { isFull: false } };
+  const replica = { status: () => ({ configuration }), replicationWaits: { isFull: false } };
   return replica as unknown as Replica;
 }
 
@@ -237,14 +237,14 @@ test("refuses 1 copy with a condition, because the answer would come before the 
 });
 
 test("a former leader counts a majority of the voters' copies for a committed append", async () => {
-  const copies = {
+  const replicationWaits = {
     // A node that has lost leadership doesn't know the disks of others.
-    add: (...[, , , done]: Parameters<Replica["copies"]["add"]>) => {
+    add: (...[, , , done]: Parameters<Replica["replicationWaits"]["add"]>) => {
       done({ isMet: false, acks: 0 });
       return () => undefined;
     },
   };
-  const former = { ...leaderOf(3, 2), isLeader: false, appliedIndex: 9, copies };
+  const former = { ...leaderOf(3, 2), isLeader: false, appliedIndex: 9, replicationWaits };
   const limits = { deadline: Infinity, signal: undefined };
   const receipt = { offset: 4, count: 1, timestampMs: 1 };
   const waiting = whenCopied(former as unknown as Replica, 4, limits, receipt);

@@ -51,7 +51,7 @@ describe.each([0, 1])("in log %i", (log) => {
     removal.hold("snapshot");
     const release = removal.hold("backup");
     removal.sweepSoon(9);
-    await removal.follow(after);
+    await removal.removeUnneeded(after);
     clock.advance(600_000);
     await removal.retry(false);
     expect([await files(), removal.holder, removal.sweptIndex, removal.followedIndex]).toEqual([
@@ -69,10 +69,10 @@ describe.each([0, 1])("in log %i", (log) => {
     const { removal, after, files, clock } = await changed();
     clock.advance(5);
     removal.hold("snapshot");
-    await removal.follow(after);
+    await removal.removeUnneeded(after);
     clock.advance(599_999);
     removal.hold("snapshot");
-    await removal.follow(after);
+    await removal.removeUnneeded(after);
     expect(await files()).toBe(log === 0 ? "2.g1 2 4 6" : all);
     clock.advance(1);
     await removal.retry(false);
@@ -84,7 +84,7 @@ describe.each([0, 1])("in log %i", (log) => {
     removal.hold("backup");
     await removal.retry(true);
     expect(removal.holder).toBe("backup");
-    await removal.follow(after);
+    await removal.removeUnneeded(after);
     await removal.retry(true);
     expect([await files(), removal.brokenCount]).toEqual([needed, 1]);
   });
@@ -92,7 +92,7 @@ describe.each([0, 1])("in log %i", (log) => {
   test("a failed removal is repeated", async () => {
     const { removal, after, files, disk } = await changed();
     disk.onCall = ({ operation }) => (operation === "remove" ? "io" : "ok");
-    await expect(removal.follow(after)).rejects.toThrow(DiskError);
+    await expect(removal.removeUnneeded(after)).rejects.toThrow(DiskError);
     disk.onCall = undefined;
     await removal.retry(true);
     expect([await files(), removal.brokenCount]).toEqual([needed, 0]);
@@ -102,12 +102,12 @@ describe.each([0, 1])("in log %i", (log) => {
     const { removal, before, after, files, disk } = await changed();
     removal.sweepSoon(6);
     removal.noteLeftovers();
-    await removal.follow(before);
+    await removal.removeUnneeded(before);
     expect([await files(), removal.sweptIndex]).toEqual([all, 0]);
     await disk.makeDirectory(logDirectory(7));
     for (const directory of [namedDirectory, ""]) await disk.syncDirectory(directory);
     await replaceFile(disk, segmentPath({ log, baseOffset: 3 }), Buffer.from("left by a crash"));
-    await removal.follow(after);
+    await removal.removeUnneeded(after);
     const image = disk.fork("lose-unsynced");
     expect([await filesIn(image, log), removal.sweptIndex]).toEqual([needed, 9]);
     expect(await image.list(namedDirectory)).toHaveLength(log);
@@ -120,7 +120,7 @@ describe.each([0, 1])("in log %i", (log) => {
     const { removal, after, disk, failures } = await changed();
     removal.sweepSoon(9);
     disk.onCall = ({ operation }) => (operation === "syncDirectory" ? fault : "ok");
-    await expect(removal.follow(after)).rejects.toMatchObject({ fault });
+    await expect(removal.removeUnneeded(after)).rejects.toMatchObject({ fault });
     expect([removal.sweptIndex, failures.splice(0).length]).toEqual([0, stopCount]);
   });
 

@@ -53,18 +53,18 @@ test("damage that is found while runs are being written leaves no run out of pla
   const log = new Log();
   const index = await open(disk, log, 2);
   log.append("aa");
-  await index.follow();
+  await index.catchUp();
   await settled();
   disk.corrupt(`${directory}/${runName(1)}`, 1, 1);
   hold(({ operation }) => operation === "write");
   log.append("aaaaaaaa");
-  const following = index.follow();
+  const following = index.catchUp();
   await settled();
   const finding = index.find({ key: "a" }, 0);
   await settled();
   release();
   await Promise.all([following, finding]);
-  await index.follow();
+  await index.catchUp();
   await settled();
   const all = [...log.batches.keys()];
   expect(await index.find({ key: "a" }, 0)).toEqual({ offsets: all, to: 10 });
@@ -111,7 +111,7 @@ test("a run of version 1 is used as it is, and later merged with new ones", asyn
   expect(await index.newest("b", 9, { from: 0, to: 60 })).toEqual(wanted.slice(-9));
   for (let run = 0; run < 3; run += 1) {
     log.append("b");
-    await index.follow();
+    await index.catchUp();
     await index.write();
   }
   await settled();

@@ -202,7 +202,7 @@ describe("an index by key", () => {
     const kinds = ["a", "b", "ba", "bb", "c"];
     const keys = Array.from({ length: 6000 }, (_, at) => kinds[at % kinds.length] ?? "");
     log.append(...keys);
-    await index.follow();
+    await index.catchUp();
     await index.write();
     for (const key of kinds) {
       for (const from of [0, 3001]) {
@@ -221,7 +221,7 @@ describe("an index by key", () => {
     const log = new Log();
     const index = await open(quickDisk(), log);
     log.append(...Array.from({ length: 5000 }, () => "a"));
-    await index.follow();
+    await index.catchUp();
     await index.write();
     index.add(log.append("a"));
     for (const from of [0, 904, 905]) {
@@ -370,7 +370,7 @@ describe("an index by key", () => {
     await addRuns(index, log, 1);
     await settled();
     expect([index.to, log.faults.length]).toEqual([1, 1]);
-    await index.follow();
+    await index.catchUp();
     expect(await index.find({ key: "a" }, 0)).toEqual({ offsets: [0, 1, 2, 3], to: 4 });
   });
 
@@ -408,7 +408,7 @@ describe("an index by key", () => {
     await closing;
     expect([openCount(), log.faults]).toEqual([0, []]);
     log.append("a");
-    await expect(index.follow()).rejects.toMatchObject({ code: "unavailable" });
+    await expect(index.catchUp()).rejects.toMatchObject({ code: "unavailable" });
   });
 
   test("lets a search read on in runs that are merged meanwhile", async () => {
@@ -447,7 +447,7 @@ describe("an index by key", () => {
     release();
     await settled();
     expect(await disk.list(directory)).toEqual([1, 2].map((number) => runName(number)));
-    await index.follow();
+    await index.catchUp();
     expect(await index.find({ key: "a" }, 0)).toEqual({ offsets: [0, 1, 2, 3], to: 4 });
   });
 
@@ -464,7 +464,7 @@ describe("an index by key", () => {
     inner.corrupt(pathOf(1), 1, 1);
     await index.learnLast("b");
     expect([index.to, index.lastOffset("b")]).toEqual([0, undefined]);
-    await index.follow();
+    await index.catchUp();
     expect(await index.find({ key: "a" }, 0)).toEqual({ offsets: [0, 1], to: 2 });
   });
 });

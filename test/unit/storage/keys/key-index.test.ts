@@ -138,12 +138,12 @@ describe("an index by key", () => {
     appendSome(300, 1);
     const index = await open();
     expect(index.to).toBe(0);
-    await index.follow();
+    await index.catchUp();
     await checkAll(index);
     for (let round = 0; round < 20; round += 1) {
       appendSome(10, round + 2, index);
       await settled();
-      await index.follow();
+      await index.catchUp();
       await checkAll(index);
     }
     // Merged again and again, so there are only a few files.
@@ -155,7 +155,7 @@ describe("an index by key", () => {
     const index = await open(5000);
     const batch = Array.from({ length: 100 }, () => "a");
     for (let count = 0; count < 120; count += 1) log.append(...batch);
-    await index.follow();
+    await index.catchUp();
     expect(await found(index, { key: "a" })).toHaveLength(12_000);
     expect(await found(index, { keyPrefix: "a" })).toHaveLength(12_000);
   });
@@ -163,25 +163,25 @@ describe("an index by key", () => {
   test("goes on after a restart, and reads only what it lacks", async () => {
     appendSome(100, 1);
     const index = await open();
-    await index.follow();
+    await index.catchUp();
     await index.close();
     const again = await open();
     expect(again.to).toBeGreaterThan(log.endOffset / 2);
-    await again.follow();
+    await again.catchUp();
     await checkAll(again);
   });
 
   test.each(["damaged", "cut", "removed"])("heals if any of its files is %s", async (fault) => {
     appendSome(150, 1);
     const first = await open();
-    await first.follow();
+    await first.catchUp();
     await first.close();
     for (const isOpen of [true, false]) {
       const names = await disk.list(directory);
       expect(names.length).toBeGreaterThan(0);
       for (const [at, name] of names.entries()) {
         const index = isOpen ? await open() : undefined;
-        await index?.follow();
+        await index?.catchUp();
         const path = `${directory}/${name}`;
         if (!(await disk.list(directory)).includes(name)) continue;
         if (fault === "removed") await disk.remove(path);
@@ -197,7 +197,7 @@ describe("an index by key", () => {
         // A read notices the damage, and the index drops the damaged part. `follow` adds it again.
         await found(checked, { keyPrefix: "" });
         for (const key of keys) if (key !== undefined) await lastOf(checked, key);
-        await checked.follow();
+        await checked.catchUp();
         await checkAll(checked);
         await checked.close();
       }
@@ -207,15 +207,15 @@ describe("an index by key", () => {
   test("forgets trimmed records, and starts again if the log starts after its end", async () => {
     appendSome(100, 1);
     const index = await open();
-    await index.follow();
+    await index.catchUp();
     log.startOffset = 150;
     appendSome(30, 2, index);
-    await index.follow();
+    await index.catchUp();
     await checkAll(index);
     log.startOffset = log.endOffset;
     appendSome(30, 3);
     log.startOffset = log.endOffset - 5;
-    await index.follow();
+    await index.catchUp();
     await checkAll(index);
   });
 
@@ -234,13 +234,13 @@ describe("an index by key", () => {
   test("isn't used beyond the end of a log that has lost its newest records", async () => {
     appendSome(100, 1);
     const index = await open();
-    await index.follow();
+    await index.catchUp();
     await index.close();
     log.batches.splice(40);
     log.nowMs = 1;
     appendSome(60, 2);
     const again = await open();
-    await again.follow();
+    await again.catchUp();
     await checkAll(again);
   });
 
@@ -278,7 +278,7 @@ describe("an index by key", () => {
     disk.capacityBytes = 0;
     appendSome(100, 1, index);
     await settled();
-    await expect(index.follow()).rejects.toMatchObject({ fault: "full" });
+    await expect(index.catchUp()).rejects.toMatchObject({ fault: "full" });
     // A request that needs the index can go to another node.
     await expect(index.reach(log.endOffset)).rejects.toMatchObject({
       code: "unavailable",
@@ -286,7 +286,7 @@ describe("an index by key", () => {
     });
     expect(index.memoryCount).toBeLessThan(60);
     disk.capacityBytes = Number.MAX_SAFE_INTEGER;
-    await index.follow();
+    await index.catchUp();
     await checkAll(index);
     expect(faults.length).toBeGreaterThan(0);
   });
@@ -305,7 +305,7 @@ test("hashing long keys counts as work, so fewer of them are added in one turn",
     const index = await open(100_000);
     for (let at = 0; at < 6; at += 1) index.add(log.append(...Array<string>(1000).fill(key)));
     const { to } = index;
-    await index.follow();
+    await index.catchUp();
     expect(index.to).toBe(6000);
     await index.close();
     return to;
@@ -317,7 +317,7 @@ test("hashing long keys counts as work, so fewer of them are added in one turn",
 test("an index knows the size of its files, after a start too", async () => {
   const index = await open();
   for (let at = 0; at < 3; at += 1) log.append(...keys, ...keys);
-  await index.follow();
+  await index.catchUp();
   await index.write();
   await index.close();
   let bytes = 0;
@@ -336,7 +336,7 @@ test.each([3, 7, 20])(
     for (let at = 0; at < 4 * keptCount; at += 1) {
       log.append(...Array.from({ length: rowCount }, (_, nth) => `${at}/${nth}`.padEnd(keyBytes)));
       log.startOffset = Math.max(0, log.endOffset - keptCount * rowCount);
-      await index.follow();
+      await index.catchUp();
       await index.write();
       await settled();
       bytesMax = Math.max(bytesMax, index.bytes);

@@ -122,7 +122,7 @@ function refOf(offset: number): SegmentRef {
 
 async function written(log: Log): Promise<KeyIndex> {
   const index = await log.index();
-  await index.follow();
+  await index.catchUp();
   await index.write();
   return index;
 }
@@ -139,14 +139,14 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
       for (let step = 0; step < 4; step += 1) {
         log.keys.push(...Array.from({ length: 1 + pick(4) }, () => "abc".charAt(pick(3))));
         if (seed % 2 === 0) log.evictedTo = refOf(log.endOffset).baseOffset;
-        await index.follow();
+        await index.catchUp();
         if (pick(3) > 0) log.remove(pick(2) === 0 ? anyOffset() : log.endOffset - 1);
       }
       if (pick(3) === 0) log.startOffset = anyOffset();
       if (pick(4) === 0) {
         await index.close();
         index = await log.index(2 + seed);
-        await index.follow();
+        await index.catchUp();
       }
       await index.purge(true);
       const kept = log.keys.map((key, at) => (at < log.startOffset ? "-" : key));
@@ -210,7 +210,7 @@ test("a trim during a purge doesn't hide a removed key", async () => {
 test("only a thorough purge removes trimmed keys, also from memory", async () => {
   const log = new Log("abcd");
   const index = await log.index();
-  await index.follow();
+  await index.catchUp();
   log.startOffset = 1;
   await index.purge();
   expect(index.memoryCount).toBe(4);
@@ -223,7 +223,7 @@ test("a purge waits for a merge that is writing a removed key", async () => {
   const log = new Log("abcd", disk);
   hold(({ path, operation }) => operation === "write" && path.endsWith(runName(5)));
   const index = await log.index(1);
-  await index.follow();
+  await index.catchUp();
   await settled();
   await index.write();
   await settled();
@@ -310,7 +310,7 @@ test.each([
 
 test.each([4095, 4096, 4097])("an answer from %i matches in memory skips none", async (count) => {
   const index = await new Log("a".repeat(count)).index(5000);
-  await index.follow();
+  await index.catchUp();
   const withPrefix = await index.find({ keyPrefix: "a" }, 0);
   expect(withPrefix.offsets?.length).toBe(count > 4096 ? undefined : count);
   const { offsets, to } = await index.find({ key: "a" }, 0);

@@ -51,7 +51,7 @@ async function open(log: ReturnType<typeof evictedLog>, width: KeyWidth, disk = 
 }
 
 async function expectAll(index: KeyIndex, keys: readonly string[]): Promise<void> {
-  await index.follow();
+  await index.catchUp();
   const found = await Promise.all(keys.map(async (key) => index.firstFrom(key, 0)));
   expect(found).toEqual([...keys.keys()]);
 }
@@ -60,7 +60,7 @@ describe.each(Object.entries(widths))("a %s index", (_name, width) => {
   test.each(Object.entries(widths))("with %s runs", async (_, stored) => {
     const [disk, log] = [quickDisk(), evictedLog(mixed, stored)];
     const first = await open(log, stored, disk);
-    await first.follow();
+    await first.catchUp();
     await first.write();
     await first.close();
     const index = await open(log, width, disk);
@@ -101,7 +101,7 @@ test("a narrow index doesn't use wide segment keys, even if none of them is shor
 
 test.each(Object.entries(widths))("a %s index finds each key's last offset", async (_, width) => {
   const index = await open(evictedLog(mixed, width), width);
-  await index.follow();
+  await index.catchUp();
   await index.write();
   for (const key of mixed) await index.learnLast(key);
   expect(mixed.map((key) => index.lastOffset(key))).toEqual([...mixed.keys()]);

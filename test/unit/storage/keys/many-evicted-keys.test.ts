@@ -38,7 +38,7 @@ test("a full index waits for the disk while it loads many evicted keys, and lose
   });
   onTestFinished(async () => index.close());
   hold(() => true);
-  const following = index.follow();
+  const following = index.catchUp();
   while (index.to < 2 * blockRows && (await outcomeOf(following)) === "pending") await settled();
   await settled();
   const heldAt = index.to;

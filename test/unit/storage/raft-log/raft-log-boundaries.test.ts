@@ -93,7 +93,7 @@ test.each([frameKinds.format, frameKinds.settings])(
     await replaceFile(damaged, pathOf(2), Buffer.alloc(8));
     await expect(salvageRaftLog(damaged, "raft")).rejects.toThrow(NewerFormatError);
     await append(log, { truncateFrom: 2, frames: [] });
-    expect((await findRaftLog(disk, "raft")).places.lastIndex).toBe(1);
+    expect((await findRaftLog(disk, "raft")).locations.lastIndex).toBe(1);
   },
 );
 
@@ -103,9 +103,9 @@ test("frames after a torn frame don't come back when a new frame fills the gap",
   await append(log, { frames: [large(1), large(2)] });
   await append(log, { frames: entries(3, 4, 1) });
   const image = disk.fork("kill");
-  image.corrupt(pathOf(2), (log.places.at(3)?.position ?? 0) + 65, 1);
+  image.corrupt(pathOf(2), (log.locations.at(3)?.position ?? 0) + 65, 1);
   await append((await opened(image)).log, { frames: [entry(3, 2)] });
-  expect((await findRaftLog(image.fork("lose-unsynced"), "raft")).places.lastIndex).toBe(3);
+  expect((await findRaftLog(image.fork("lose-unsynced"), "raft")).locations.lastIndex).toBe(3);
 });
 
 test("a stop writes what waits, and durably marks it as whole", async () => {
@@ -114,9 +114,9 @@ test("a stop writes what waits, and durably marks it as whole", async () => {
   log.append({ frames: entries(1, 2, 1) }, () => undefined);
   await log.close();
   const image = disk.fork("lose-unsynced");
-  image.corrupt(pathOf(1), (log.places.at(2)?.position ?? 0) + 65, 1);
+  image.corrupt(pathOf(1), (log.locations.at(2)?.position ?? 0) + 65, 1);
   const { found, damage } = await salvageRaftLog(image, "raft");
-  expect([found.places.lastIndex, damage?.file]).toEqual([1, pathOf(1)]);
+  expect([found.locations.lastIndex, damage?.file]).toEqual([1, pathOf(1)]);
 });
 
 test("a start makes durable what only a failed sync has left in the cache", async () => {
@@ -131,7 +131,7 @@ test("a start makes durable what only a failed sync has left in the cache", asyn
   await expect(log.startAfresh()).rejects.toThrow("closed");
   const image = disk.fork("kill");
   await opened(image);
-  expect((await findRaftLog(image.fork("lose-unsynced"), "raft")).places.lastIndex).toBe(4);
+  expect((await findRaftLog(image.fork("lose-unsynced"), "raft")).locations.lastIndex).toBe(4);
 });
 
 test.each([false, true])(
@@ -149,7 +149,7 @@ test.each([false, true])(
     ] as const) {
       log.truncatePrefix(covered);
       await settled();
-      expect(log.places.firstIndex).toBe(firstIndex);
+      expect(log.locations.firstIndex).toBe(firstIndex);
     }
   },
 );

@@ -122,7 +122,7 @@ describe("a Raft log", () => {
       const frames = [sized(1, roomBytes - spare)];
       void append(log, { hardState: { term: 1, vote }, frames });
       await settled(2);
-      expect(log.places.at(1)?.sequence, `${spare} bytes to spare`).toBe(spare < 0 ? 2 : 1);
+      expect(log.locations.at(1)?.sequence, `${spare} bytes to spare`).toBe(spare < 0 ? 2 : 1);
       await log.close();
       const again = await openLog(disk);
       expect(await contents(again.log)).toHaveLength(1);
@@ -171,7 +171,7 @@ describe("a Raft log", () => {
       const { log } = await openLog(await fiveFiles());
       for (const index of covered) log.truncatePrefix(index);
       await fill(log, 11, 14);
-      expect(log.places.firstIndex, `covered: ${covered.join()}`).toBe(firstIndex);
+      expect(log.locations.firstIndex, `covered: ${covered.join()}`).toBe(firstIndex);
       expect(await contents(log)).toHaveLength(15 - firstIndex);
       await log.close();
     }
@@ -255,7 +255,7 @@ describe("a Raft log", () => {
   test("refuses to read a valid frame of another index or of another file", async () => {
     const disk = await diskWith([hardState(1), ours(entry(1, 1).frame), ours(entry(2, 1).frame)]);
     const { log } = await openLog(disk);
-    const position = log.places.at(2)?.position ?? 0;
+    const position = log.locations.at(2)?.position ?? 0;
     for (const frame of [ours(entry(1, 1).frame), entry(2, 1).frame]) {
       await overwrite(disk, pathOf(1), position, frame);
       await expect(log.read(1, 1000)).rejects.toMatchObject({ file: pathOf(1), position });
@@ -298,7 +298,7 @@ describe("a Raft log whose disk is full or fails", () => {
     log.truncatePrefix(2);
     clock.advance(smallFiles.fullRetryMs);
     expect(await outcomeOf(waiting)).toBe("resolved");
-    expect([log.places.firstIndex, failures]).toEqual([3, []]);
+    expect([log.locations.firstIndex, failures]).toEqual([3, []]);
     await log.close();
   });
 
@@ -435,7 +435,7 @@ describe("the start of a Raft log", () => {
 
   test("ignores a newer version's frame from the earlier life of a recycled file", async () => {
     const { log } = await openLog(await diskWith([hardState(1), at(1), newer(5, salt + 1)]));
-    expect(log.places.lastIndex).toBe(1);
+    expect(log.locations.lastIndex).toBe(1);
     await log.close();
   });
 
@@ -459,7 +459,7 @@ describe("the start of a Raft log", () => {
     const opened = await openLog(counted.disk, { reachesFile: 4, dropsCovered: true });
     expect(opened.needless).toEqual([1, 2, 3].map(pathOf));
     expect(opened.hardState).toEqual({ term: 1, vote: "a" });
-    expect([opened.log.places.firstIndex, opened.log.places.lastIndex]).toEqual([7, 10]);
+    expect([opened.log.locations.firstIndex, opened.log.locations.lastIndex]).toEqual([7, 10]);
     await opened.log.close();
     expect(counted.openCount()).toBe(0);
   });
@@ -491,6 +491,6 @@ describe("the start of a Raft log", () => {
     disk.corrupt(pathOf(3), raftFileHeaderBytes + 2500, 0);
     const { found, damage } = await salvageRaftLog(disk, "raft");
     expect(damage?.file).toBe(pathOf(3));
-    expect([found.places.lastIndex, found.hardState]).toEqual([5, { term: 1, vote: "a" }]);
+    expect([found.locations.lastIndex, found.hardState]).toEqual([5, { term: 1, vote: "a" }]);
   });
 });

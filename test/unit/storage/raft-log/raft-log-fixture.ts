@@ -76,7 +76,7 @@ export async function append(log: RaftLogStore, what: RaftLogAppend): Promise<vo
 /** `index/term text` of each entry in the log. */
 export async function contents(log: RaftLogStore): Promise<string[]> {
   const held: string[] = [];
-  for (let index = log.places.firstIndex; index <= log.places.lastIndex;) {
+  for (let index = log.locations.firstIndex; index <= log.locations.lastIndex;) {
     const frames = await log.read(index, 4096);
     if (frames.length === 0) throw new Error(`entry ${String(index)} can't be read`);
     for (const frame of frames) {

@@ -159,7 +159,7 @@ describe("a torn tail", () => {
         expect(hardState.term).toBeGreaterThanOrEqual(1);
         await append(log, { frames: [entry(held.length + 1, 3)] });
         const again = await openLog(crashed.crash("lose-unsynced"));
-        expect(again.log.places.lastIndex).toBe(held.length + 1);
+        expect(again.log.locations.lastIndex).toBe(held.length + 1);
         expect(again.hardState).toEqual(hardState);
         await again.log.close();
       }
@@ -184,12 +184,12 @@ describe("a torn tail", () => {
       const crashed = durable.fork("lose-unsynced");
       await overwrite(crashed, path, raftFileHeaderBytes, tail.subarray(0, cut));
       const again = await openLog(crashed);
-      expect(again.log.places.lastIndex).toBeGreaterThanOrEqual(held - 1);
+      expect(again.log.locations.lastIndex).toBeGreaterThanOrEqual(held - 1);
       expect(again.hardState).toEqual({ term: 1, vote: "a" });
-      await append(again.log, { frames: [entry(again.log.places.lastIndex + 1, 1, "later")] });
+      await append(again.log, { frames: [entry(again.log.locations.lastIndex + 1, 1, "later")] });
       const third = await openLog(crashed.crash("lose-unsynced"));
       expect(third.hardState).toEqual({ term: 1, vote: "a" });
-      expect(third.log.places.lastIndex).toBe(again.log.places.lastIndex);
+      expect(third.log.locations.lastIndex).toBe(again.log.locations.lastIndex);
       await third.log.close();
     }
   });
@@ -265,7 +265,7 @@ describe("damage", () => {
       const damaged = disk.fork("lose-unsynced");
       damaged.corrupt(path, at, 0);
       const { log, hardState } = await openLog(damaged);
-      expect(log.places.lastIndex).toBe(100);
+      expect(log.locations.lastIndex).toBe(100);
       expect(hardState).toEqual({ term: 2, vote: "node-b" });
       await log.close();
     }
@@ -358,7 +358,7 @@ describe("damage", () => {
         await opened.log.close();
         // The damaged file is gone, so an older version can open the log too.
         const again = await openLog(disk);
-        expect(again.log.places.lastIndex).toBe(61);
+        expect(again.log.locations.lastIndex).toBe(61);
         await again.log.close();
       }
     }
@@ -366,7 +366,7 @@ describe("damage", () => {
     const disk = whole.fork();
     await disk.remove(`raft/${names[1] ?? ""}`);
     const opened = await openLog(disk, options);
-    expect(opened.log.places.lastIndex).toBe(60);
+    expect(opened.log.locations.lastIndex).toBe(60);
     await opened.log.close();
     // This file has entries that the checkpoint doesn't cover.
     const gap = whole.fork();
@@ -379,7 +379,7 @@ describe("damage", () => {
     const options = { fileBytes: 1024 * 1024, keepBytes: 0 };
     const { log } = await openLog(disk, options);
     const random = randomFrom(7);
-    for (let index = 1; log.places.at(index - 1)?.sequence !== 4; index += 1) {
+    for (let index = 1; log.locations.at(index - 1)?.sequence !== 4; index += 1) {
       const value = Buffer.alloc(randomInteger(random, index % 50 === 0 ? 100_000 : 300));
       const producer = { id: "p".repeat(1 + randomInteger(random, 60)), sequence: index };
       const records = encodeRecords([{ value }]);
@@ -389,14 +389,14 @@ describe("damage", () => {
       if (index % 100 === 0) await settled();
     }
     await append(log, { frames: [], hardState: { term: 2, vote: "" } });
-    const { lastIndex } = log.places;
+    const { lastIndex } = log.locations;
     await log.close();
     const whole = await openLog(disk.fork(), options);
     const opened = await openLog(disk, { ...options, reachesFile: 4, dropsCovered: true });
     expect(opened.needless).toEqual([]);
-    expect(opened.log.places.lastIndex).toBe(lastIndex);
+    expect(opened.log.locations.lastIndex).toBe(lastIndex);
     for (let index = 1; index <= lastIndex; index += 1) {
-      expect(opened.log.places.at(index)).toEqual(whole.log.places.at(index));
+      expect(opened.log.locations.at(index)).toEqual(whole.log.locations.at(index));
     }
     await opened.log.close();
     await whole.log.close();
@@ -414,7 +414,7 @@ describe("damage", () => {
     disk.corrupt(`raft/${names[0] ?? ""}`, raftFileHeaderBytes + 1500, 1);
     await expect(openLog(disk)).rejects.toThrow(DamageError);
     const { log: again, needless } = await openLog(disk, { reachesFile });
-    expect([needless, again.places.firstIndex, again.places.lastIndex]).toEqual([[], 1, 60]);
+    expect([needless, again.locations.firstIndex, again.locations.lastIndex]).toEqual([[], 1, 60]);
     await expect(contents(again)).rejects.toThrow(DamageError);
     expect(await again.read(20, 2 ** 20)).toHaveLength(41);
     await append(again, { frames: [entry(61, 1)] });
@@ -473,8 +473,8 @@ describe("a client's bytes", () => {
     for (let round = 0; round < 30; round += 1) {
       await append(log, { frames: [entry(index, 1)] });
       const again = await openLog(disk.fork("lose-unsynced"));
-      expect(again.log.places.lastIndex).toBe(index);
-      expect(again.log.places.at(index)?.term).toBe(1);
+      expect(again.log.locations.lastIndex).toBe(index);
+      expect(again.log.locations.at(index)?.term).toBe(1);
       expect((await contents(again.log)).some((text) => text.endsWith(" forged"))).toBe(false);
       index += 1;
     }
@@ -528,7 +528,7 @@ describe("a crash after any disk call", () => {
       const after = disk.crash(mode);
       after.onCall = undefined;
       const again = await openLog(after);
-      expect(again.log.places.lastIndex).toBeGreaterThanOrEqual(held);
+      expect(again.log.locations.lastIndex).toBeGreaterThanOrEqual(held);
       expect(again.hardState).toEqual({ term: 1, vote: "a" });
       await again.log.close();
     }
@@ -589,8 +589,8 @@ describe("a crash after any disk call", () => {
         const again = await openLog(after).catch((error: unknown) => {
           throw new Error(`call ${String(ordinal)}, ${mode}: ${String(error)}`);
         });
-        expect(again.log.places.lastIndex).toBeGreaterThanOrEqual(held);
-        expect(again.log.places.firstIndex).toBeLessThanOrEqual(396);
+        expect(again.log.locations.lastIndex).toBeGreaterThanOrEqual(held);
+        expect(again.log.locations.firstIndex).toBeLessThanOrEqual(396);
         await again.log.close();
       }
     }
@@ -706,13 +706,13 @@ describe("a crash after any disk call", () => {
     });
     const { log, hardState } = again;
     const held = [`${String(hardState.term)} for ${hardState.vote}`, ...(await contents(log))];
-    expect(allowedStates(issued, log.places.firstIndex), what).toContain(held.join("\n"));
-    await append(log, { frames: [entry(log.places.lastIndex + 1, 10_000)] });
-    held.push(`${String(log.places.lastIndex)}/10000 entry ${String(log.places.lastIndex)}`);
+    expect(allowedStates(issued, log.locations.firstIndex), what).toContain(held.join("\n"));
+    await append(log, { frames: [entry(log.locations.lastIndex + 1, 10_000)] });
+    held.push(`${String(log.locations.lastIndex)}/10000 entry ${String(log.locations.lastIndex)}`);
     const third = await openLog(after.crash(mode));
-    const { firstIndex } = third.log.places;
+    const { firstIndex } = third.log.locations;
     expect((await contents(third.log)).join("\n"), what).toBe(
-      held.slice(1 + firstIndex - log.places.firstIndex).join("\n"),
+      held.slice(1 + firstIndex - log.locations.firstIndex).join("\n"),
     );
     expect(third.hardState, what).toEqual(hardState);
     await third.log.close();

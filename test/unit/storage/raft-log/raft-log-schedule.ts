@@ -100,7 +100,7 @@ export class RaftLogSchedule {
    */
   async #compare({ log, hardState, configurations }: OpenLog): Promise<void> {
     const found = await contents(log);
-    const { firstIndex } = log.places;
+    const { firstIndex } = log.locations;
     if (firstIndex > this.#releasedIndex + 1)
       throw new ScheduleError(`R-S3: entry ${String(firstIndex - 1)} is gone, but wasn't released`);
     const held = [`${String(hardState.term)} for ${hardState.vote}`, ...found].join("\n");

@@ -58,7 +58,7 @@ test("an empty log still says which checkpoint it needs", async () => {
   await log.startAfresh();
   await log.dropStale(12);
   const again = await openLog(disk.crash("lose-unsynced"));
-  expect([again.log.places.isEmpty, again.coveredIndex, again.hardState]).toEqual([
+  expect([again.log.locations.isEmpty, again.coveredIndex, again.hardState]).toEqual([
     true,
     12,
     hardState,
@@ -80,7 +80,9 @@ test.each(["lose-unsynced", "keep-some", "tear"] as const)(
       const after = disk.crash(mode);
       const again = await openLog(after);
       expect(again.hardState).toEqual(hardState);
-      expect(again.log.places.lastIndex, `call ${calls}`).toBeGreaterThanOrEqual(isOver ? 13 : 12);
+      expect(again.log.locations.lastIndex, `call ${calls}`).toBeGreaterThanOrEqual(
+        isOver ? 13 : 12,
+      );
       await again.log.startAfresh();
       await again.log.dropStale(13);
       await again.log.close();

@@ -52,7 +52,7 @@ function framesIn(bytes: Buffer, sequence: number): readonly ScannedFrame[] {
 async function pictureOf({ log, hardState, configurations }: OpenLog): Promise<unknown> {
   return {
     contents: await contents(log),
-    termRuns: log.places.termRuns(),
+    termRuns: log.locations.termRuns(),
     hardState,
     configurations: configurations.map(({ index, body }) => `${String(index)} ${body.toString()}`),
   };
@@ -72,10 +72,10 @@ describe.each(disks)("a Raft log on %s", (_name, onDisk) => {
     await onDisk(async (disk) => {
       const first = await openLog(disk);
       expect(first.hardState).toEqual({ term: 0, vote: "" });
-      expect(first.log.places.isEmpty).toBe(true);
+      expect(first.log.locations.isEmpty).toBe(true);
       await first.log.close();
       const again = await openLog(disk);
-      expect(again.log.places.isEmpty).toBe(true);
+      expect(again.log.locations.isEmpty).toBe(true);
       expect(again.tornBytes).toBe(0);
       await again.log.close();
     });
@@ -167,7 +167,7 @@ describe.each(disks)("a Raft log on %s", (_name, onDisk) => {
       const names = await files(disk);
       expect(names.length).toBeLessThanOrEqual(4);
       expect(names[0]).not.toBe(raftFileName(1));
-      const { firstIndex } = log.places;
+      const { firstIndex } = log.locations;
       expect(firstIndex).toBeGreaterThan(800);
       expect(await log.read(firstIndex - 1, 100)).toEqual([]);
       const before = await contents(log);
@@ -320,10 +320,10 @@ describe("a Raft log", () => {
     const again = await openLog(after);
     expect(await contents(again.log)).toEqual(before);
     expect(again.tornBytes).toBe(0);
-    const { places } = again.log;
-    const active = raftFileName(places.at(places.lastIndex)?.sequence ?? 0);
+    const { locations } = again.log;
+    const active = raftFileName(locations.at(locations.lastIndex)?.sequence ?? 0);
     const bytes = after.snapshotBytes(`raft/${active}`) ?? Buffer.alloc(0);
-    const { end } = scannedFile(bytes, places.at(places.lastIndex)?.sequence ?? 0);
+    const { end } = scannedFile(bytes, locations.at(locations.lastIndex)?.sequence ?? 0);
     expect(bytes.subarray(end).includes("entry ")).toBe(true);
     await again.log.close();
   });
@@ -333,12 +333,12 @@ describe("a Raft log", () => {
     const { log } = await openLog(disk);
     await append(log, { frames: entries(1, 10, 1) });
     await append(log, { truncateFrom: 6, frames: [] });
-    expect(log.places.lastIndex).toBe(5);
+    expect(log.locations.lastIndex).toBe(5);
     await append(log, { frames: entries(6, 7, 2) });
     await append(log, { frames: [entry(3, 3)] });
     expect(await contents(log)).toEqual(["1/1 entry 1", "2/1 entry 2", "3/3 entry 3"]);
     await append(log, { truncateFrom: 1, frames: [] });
-    expect(log.places.isEmpty).toBe(true);
+    expect(log.locations.isEmpty).toBe(true);
     await append(log, { frames: entries(900, 902, 4) });
     await log.close();
     const again = await openLog(disk);
@@ -386,7 +386,7 @@ describe("a Raft log", () => {
     const disk = quickDisk();
     const { log } = await openLog(disk);
     await append(log, { frames: entries(1, 20, 1) });
-    const place = log.places.at(7);
+    const place = log.locations.at(7);
     if (place === undefined) throw new Error("entry 7 is not held");
     const path = `raft/${raftFileName(place.sequence)}`;
     disk.corrupt(path, place.position + 66, 3);
@@ -505,7 +505,7 @@ describe("a Raft log whose disk fails", () => {
     expect(failures).toEqual([]);
     await log.close();
     const again = await openLog(disk);
-    expect(again.log.places.lastIndex).toBe(400);
+    expect(again.log.locations.lastIndex).toBe(400);
     await again.log.close();
   });
 

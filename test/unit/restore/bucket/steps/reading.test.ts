@@ -97,7 +97,7 @@ describe("two histories", () => {
   };
   function follow(lineage: Lineage, parent: Parent, entries: Entry[]): boolean {
     const range = { first: entries[0]?.index ?? 0, last: entries.at(-1)?.index ?? 0, term: 2 };
-    return lineage.follow(
+    return lineage.extendWith(
       { ...objectOf(clusterId, withParent("-0", parent), 1), ...range },
       entries,
     );

@@ -27,9 +27,9 @@ const retired = [{ name, index: 70, atMs: 0 }];
 
 async function start(given: Given = {}) {
   const term = await startTerm(given);
-  const healing = new ObjectRepair(term.parts);
+  const objectRepair = new ObjectRepair(term.parts);
   const found = () => ({ ...term.notes.now, writers: undefined });
-  return { ...term, healing, found, readBack: new ReadBack({ ...term.parts, healing }) };
+  return { ...term, objectRepair, found, readBack: new ReadBack({ ...term.parts, objectRepair }) };
 }
 
 test.each([0, 7, 8, 9, 16])("any flip or cut in an object with %i bytes is found", async (size) => {
@@ -88,8 +88,8 @@ test.each<[string, string, Given, BucketNotes]>([
   ["an orphan", name, {}, {}],
 ])("damage in %s is noted as far as it matters", async (_, object, given, noted) => {
   for (const verdict of ["damaged", "unreadable"] as const) {
-    const { healing, found } = await start(given);
-    await healing.judge(object, verdict);
+    const { objectRepair, found } = await start(given);
+    await objectRepair.judge(object, verdict);
     expect(found()).toEqual(noted);
   }
 });
@@ -107,39 +107,39 @@ test.each<[string, string, Given, BucketNotes]>([
     { replacedIndex: 102 },
   ],
 ])("a listing without %s is noted as far as it matters", async (_, object, given, noted) => {
-  const { healing, found, store, parts } = await start({
+  const { objectRepair, found, store, parts } = await start({
     objects: [entriesName(21, 80)],
     ...given,
   });
   parts.journal.index = 80;
   store.lose(`c/${object}`);
-  await healing.afterScan(await scanBucket(parts));
+  await objectRepair.afterScan(await scanBucket(parts));
   expect(found()).toEqual({ missing: [], ...noted });
 });
 
 test("an object that was put back or has left its log no longer counts as lost", async () => {
   const damaged = [name, nameAt(1), nameAt(2)];
-  const { healing, found, store, parts } = await start({
+  const { objectRepair, found, store, parts } = await start({
     retired,
     segments: [evictedAt(1), evictedAt(2)],
     notes: { damaged },
   });
-  expect(healing.lost).toEqual(damaged.slice(1));
+  expect(objectRepair.lost).toEqual(damaged.slice(1));
   store.flip(`c/${nameAt(2)}`);
-  await healing.afterScan(await scanBucket(parts));
-  await healing.round();
+  await objectRepair.afterScan(await scanBucket(parts));
+  await objectRepair.round();
   expect(found()).toMatchObject({ damaged: [nameAt(2)], gapIndex: 70 });
 });
 
 test("a suspect is still checked after an outage", async () => {
-  const { healing, store } = await start({ segments: [evictedAt(0), evictedAt(1)] });
+  const { objectRepair, store } = await start({ segments: [evictedAt(0), evictedAt(1)] });
   store.flip(`c/${name}`);
-  healing.suspect([name, nameAt(1)]);
+  objectRepair.suspect([name, nameAt(1)]);
   store.faults.set("*", "down");
-  await expect(healing.round()).rejects.toThrow("down");
+  await expect(objectRepair.round()).rejects.toThrow("down");
   store.faults.clear();
-  await healing.round();
-  expect(healing.lost).toEqual([name]);
+  await objectRepair.round();
+  expect(objectRepair.lost).toEqual([name]);
 });
 
 test("a failed read makes a suspect only if the same range fails again", async () => {
@@ -184,7 +184,7 @@ describe("a read-back", () => {
         localAt(2, { writer: writerIds.former, index: 99 }),
       ],
     });
-    const judge = vi.spyOn(term.healing, "judge");
+    const judge = vi.spyOn(term.objectRepair, "judge");
     await readAll(term);
     expect(judge.mock.calls.map(([object]) => object)).toEqual([
       ...[oldBase, newBase].flatMap((base) => [baseName(base, 0), baseName(base, "end")]),

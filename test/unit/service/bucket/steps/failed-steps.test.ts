@@ -72,7 +72,7 @@ describe("a read-back", () => {
       store.lose(`c/${baseName(newBase, "end")}`);
       return undefined;
     };
-    await new ReadBack({ ...parts, healing: new ObjectRepair(parts) }).step();
+    await new ReadBack({ ...parts, objectRepair: new ObjectRepair(parts) }).step();
     expect(notes.now.gapIndex).toBe(newBase.index + 1);
   });
 
@@ -92,7 +92,7 @@ describe("a read-back", () => {
     const readBack = new ReadBack({
       ...parts,
       access,
-      healing: { judge, lost: [], noteRetiredLosses: async () => undefined },
+      objectRepair: { judge, lost: [], noteRetiredLosses: async () => undefined },
     });
     for (let hasMore = true; hasMore;) hasMore = await readBack.step();
     expect(judged).toEqual(names);

@@ -446,7 +446,7 @@ test("an outcome isn't taken from another log with the same number", async () =>
 test("a node that has stopped serving doesn't answer a repeat", async () => {
   const scene = scriptedLeader();
   scene.state.repeatOf.mockReturnValue(duplicate);
-  scene.replica.serving.check.mockImplementation(() => {
+  scene.replica.outvotedMembers.check.mockImplementation(() => {
     throw full;
   });
   await expect(plain(scene)).rejects.toBe(full);
@@ -465,7 +465,7 @@ test.each([
 
 test("an append that can't wait for its copies isn't proposed", async () => {
   const scene = scriptedLeader();
-  Object.assign(scene.replica, { copies: { isFull: true } });
+  Object.assign(scene.replica, { replicationWaits: { isFull: true } });
   const call = watch(plain(scene, { writeConcern: "all" }));
   expect([await scene.answer(), call.error]).toEqual([undefined, refusedWith("overloaded")]);
 });

@@ -97,7 +97,7 @@ describe.each(Object.entries({ page, stream }))("a %s", (kind, read) => {
         replica.areTablesBehind = code === "cannot-confirm";
         if (code !== "overloaded") replica.logs.has = () => false;
         else
-          replica.serving.check.mockImplementation(() => {
+          replica.outvotedMembers.check.mockImplementation(() => {
             throw full;
           });
       });

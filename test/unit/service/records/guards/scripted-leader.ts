@@ -35,7 +35,7 @@ export function indexOf(lastOffsets: Record<string, number>, to = 10) {
     to,
     isStuck: false,
     lastOffset: (key: string) => lastOffsets[key] ?? null,
-    follow: async () => new Promise<void>(() => undefined),
+    catchUp: async () => new Promise<void>(() => undefined),
     newest: vi.fn<(key: string, count: number) => Promise<number[] | undefined>>(),
     firstFrom: async () => 3,
     find: async (_: unknown, offset: number) => ({ to: offset }),
@@ -78,7 +78,7 @@ export function scriptedLeader() {
     areTablesBehind: false,
     pendingAppendBytes: 0,
     budget: new WorkBudget(clock),
-    serving: { check: vi.fn() },
+    outvotedMembers: { check: vi.fn() },
     formats: { applied: 6, ensure: vi.fn(), raise: vi.fn(), require: vi.fn() },
     logs: { has: (log: number): boolean => log === 1, at: () => stored, boundsOf: () => stored },
     keys: {
