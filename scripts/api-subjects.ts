@@ -53,7 +53,7 @@ export const subjects: readonly Subject[] = [
     title: "Queues and schedules",
     summary: "Add jobs, process them with workers, and run them on a schedule.",
     main: ["Queue", "QueueOptions", "WorkOptions", "RunningJob", "Schedule"],
-    others: /queue-settings|queues|schedules|job-events|#Unique/,
+    others: /queues|#Unique/,
   },
   {
     file: "errors.md",

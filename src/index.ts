@@ -48,18 +48,18 @@ export type { RunningNode } from "./agent/running-node.js";
 export { Client };
 export type { ClientStatus } from "./client/client.js";
 export type { SetCursorOptions } from "./client/core/log-base.js";
-export type { Compaction, Erasure } from "./common/api/removal.js";
-export type { AcceptDamageOptions } from "./client/core/keys/damage.js";
+export type { Compaction, Erasure } from "./common/api/cleaning/removal.js";
+export type { AcceptDamageOptions } from "./client/core/damage.js";
 export type { DamageReport, LostRange } from "./common/api/damage.js";
-export type { CompactOptions } from "./client/core/keys/removal.js";
+export type { CompactOptions } from "./client/core/cleaning/removal.js";
 export type { Table, TableOptions } from "./client/core/keys/table.js";
 export type { AtomicOptions, TransactionOptions } from "./client/client.js";
-export type { AtomicPart } from "./client/core/atomic/parts.js";
+export type { AtomicPart } from "./client/core/transactions/atomic/parts.js";
 export type {
   Transaction,
   TransactionWriteOptions,
 } from "./client/core/transactions/transaction.js";
-export type { AtomicReceipt } from "./common/api/atomic.js";
+export type { AtomicReceipt } from "./common/api/transactions/atomic.js";
 export type { TypedInput, WithData } from "./client/core/typed/typed-log.js";
 export type {
   JobOutcome,
@@ -68,10 +68,10 @@ export type {
   Priority,
   QueueSettings,
   QueueStatus,
-} from "./common/api/queues.js";
-export type { JobEvent } from "./common/api/job-events.js";
-export type { Schedule, ScheduleRule } from "./common/api/schedules.js";
-export type { ScheduleOptions, ScheduleValue } from "./client/core/schedules.js";
+} from "./common/api/queues/queues.js";
+export type { JobEvent } from "./common/api/queues/job-events.js";
+export type { Schedule, ScheduleRule } from "./common/api/queues/schedules.js";
+export type { ScheduleOptions, ScheduleValue } from "./client/core/queues/schedules.js";
 export type {
   ApplyOptions,
   ClusterSpec,
@@ -121,7 +121,7 @@ export type {
   KeysPage,
   ListKeysOptions,
 } from "./client/core/keys/key-pages.js";
-export type { IfUnchanged, KeyOptions } from "./client/core/options/key-options.js";
+export type { IfUnchanged, KeyOptions } from "./client/core/keys/options.js";
 export type {
   Decision,
   KeyReadOptions,

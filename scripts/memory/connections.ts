@@ -6,7 +6,7 @@ import { connect } from "node:net";
 
 import { encodeRecords } from "../../src/common/record.js";
 import { LogService, QueueName } from "../../src/gen/log/v1/log.js";
-import { workerCountMax } from "../../src/state-machine/queues/queue-table.js";
+import { workerCountMax } from "../../src/state-machine/queues/table.js";
 import { Overload, recordCount, value } from "../../test/e2e/infrastructure/overload.js";
 import { framed } from "../../test/e2e/kafka/raw-client.js";
 import { until } from "../../test/support/cluster/poll.js";

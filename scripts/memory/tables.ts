@@ -8,8 +8,11 @@ import {
   keyCountMax,
   producerCountMax,
 } from "../../src/state-machine/producers.js";
-import { queueCountMax } from "../../src/state-machine/queues/queue-table.js";
-import { scheduleBytesMax, scheduleCountMax } from "../../src/state-machine/schedule-table.js";
+import { queueCountMax } from "../../src/state-machine/queues/table.js";
+import {
+  scheduleBytesMax,
+  scheduleCountMax,
+} from "../../src/state-machine/queues/schedule-table.js";
 import { empty, oneRecord, times } from "../bench/loads/bulk.js";
 import { longName, repeat } from "./fill.js";
 import type { Fill } from "./fill.js";

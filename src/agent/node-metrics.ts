@@ -3,12 +3,12 @@
  *
  * Only the leader reads the figures about the other members.
  */
-import type { QueueStatus } from "../common/api/queues.js";
+import type { QueueStatus } from "../common/api/queues/queues.js";
 import type { Clock } from "../common/clock.js";
 import type { Steps } from "../common/work-budget.js";
 import { boundedText, emptyReading, seriesPerQueue } from "../observability/bounded-gauges.js";
 import type { CursorReading, LogReading } from "../observability/bounded-gauges.js";
-import type { BucketReading } from "../observability/bucket-gauges.js";
+import type { BucketReading } from "../observability/bucket/gauges.js";
 import type { CleaningReading, FollowerReading, NodeReading } from "../observability/metrics.js";
 import { unreadAt } from "../service/cursors/unread.js";
 import { waitFor } from "../service/waiting.js";

@@ -18,7 +18,7 @@ import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
-import { keysDirectory } from "../replica/indexes/key-indexes.js";
+import { keysDirectory } from "../replica/keys/indexes.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
 import { namedDirectory } from "../storage/commit-log/segment.js";

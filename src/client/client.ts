@@ -9,23 +9,23 @@ import { hostname } from "node:os";
 
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
-import type { AtomicReceipt } from "../common/api/atomic.js";
+import type { AtomicReceipt } from "../common/api/transactions/atomic.js";
 import type { CursorDescription, LogDescription } from "../common/api/log-description.js";
-import type { QueueStatus } from "../common/api/queues.js";
+import type { QueueStatus } from "../common/api/queues/queues.js";
 import { backoffMs } from "../common/random.js";
 import { isAddress } from "../wire/addresses.js";
 import { credentialsWith } from "../wire/credentials.js";
 import { applySpec } from "./core/apply/apply.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "./core/apply/spec.js";
-import { AtomicProducer } from "./core/atomic/atomic-producer.js";
-import type { BaseAtomicOptions } from "./core/atomic/atomic-producer.js";
-import type { AtomicParts, BatchLog } from "./core/atomic/parts.js";
+import { AtomicProducer } from "./core/transactions/atomic/atomic-producer.js";
+import type { BaseAtomicOptions } from "./core/transactions/atomic/atomic-producer.js";
+import type { AtomicParts, BatchLog } from "./core/transactions/atomic/parts.js";
 import type { CursorRecord } from "./core/cursors/cursor-record.js";
 import { SharedBuffer } from "./core/shared-buffer.js";
 import { Calls } from "./core/calls.js";
 import type { CallOptions, CallWrapper } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
-import { KeysCheck } from "./grpc/keys-check.js";
+import { KeysCheck } from "./grpc/keys/check.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
 import type {
@@ -50,7 +50,7 @@ import { LogReads } from "./grpc/consume/log-reads.js";
 import type { ClientChannels } from "./grpc/node-calls.js";
 import { resolveClientOptions } from "./grpc/options.js";
 import type { ClientOptions, ResolvedOptions } from "./grpc/options.js";
-import { atomicOverGrpc } from "./grpc/produce/atomic-wire.js";
+import { atomicOverGrpc } from "./grpc/transactions/atomic-wire.js";
 import { LeaderWatch } from "./grpc/produce/leader-watch.js";
 import type { Producer } from "./grpc/produce/producer.js";
 import { sharedStreams } from "./grpc/produce/shared-streams.js";

@@ -10,10 +10,10 @@
  * Invariants: closing the client ends every call in flight. Loading this module and making a client
  * need no timer, signal or random number, because edge runtimes refuse those outside a request.
  */
-import type { AtomicReceipt } from "../common/api/atomic.js";
+import type { AtomicReceipt } from "../common/api/transactions/atomic.js";
 import type { ClusterStatus } from "../common/api/cluster-status.js";
 import type { CursorDescription, LogDescription } from "../common/api/log-description.js";
-import type { QueueStatus } from "../common/api/queues.js";
+import type { QueueStatus } from "../common/api/queues/queues.js";
 import { warnerOf } from "../common/callbacks.js";
 import type { Clock } from "../common/clock.js";
 import { formatValue } from "../common/format-value.js";
@@ -23,9 +23,9 @@ import type { TraceOption } from "./core/active-trace.js";
 import { Workload } from "./core/appends/workload.js";
 import { applySpec } from "./core/apply/apply.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "./core/apply/spec.js";
-import { AtomicProducer } from "./core/atomic/atomic-producer.js";
-import type { BaseAtomicOptions } from "./core/atomic/atomic-producer.js";
-import type { AtomicParts, BatchLog } from "./core/atomic/parts.js";
+import { AtomicProducer } from "./core/transactions/atomic/atomic-producer.js";
+import type { BaseAtomicOptions } from "./core/transactions/atomic/atomic-producer.js";
+import type { AtomicParts, BatchLog } from "./core/transactions/atomic/parts.js";
 import { SharedBuffer } from "./core/shared-buffer.js";
 import { Calls } from "./core/calls.js";
 import type { CallOptions } from "./core/calls.js";
@@ -48,10 +48,10 @@ import { checkToken, TokenSource } from "./core/token.js";
 import type { BaseTransactionOptions, Transaction } from "./core/transactions/transaction.js";
 import { Transactions } from "./core/transactions/transactions.js";
 import { webClock, webRandom } from "./core/web-system.js";
-import { atomicOverFetch } from "./fetch/atomic-wire.js";
+import { atomicOverFetch } from "./fetch/transactions/atomic-wire.js";
 import { logPath } from "./fetch/bindings.js";
-import { KeyReadLimit } from "./fetch/key-read-limit.js";
-import { HttpKeyReads } from "./fetch/key-reads.js";
+import { KeyReadLimit } from "./fetch/keys/read-limit.js";
+import { HttpKeyReads } from "./fetch/keys/reads.js";
 import { HttpLog } from "./fetch/log.js";
 import type { HttpKinds, HttpLogParts, HttpTypedLog } from "./fetch/log.js";
 import type { HttpCursorRecord } from "./fetch/record.js";
@@ -88,7 +88,7 @@ export type {
   KeysPage,
   ListKeysOptions,
 } from "./core/keys/key-pages.js";
-export type { IfUnchanged, KeyOptions } from "./core/options/key-options.js";
+export type { IfUnchanged, KeyOptions } from "./core/keys/options.js";
 export type {
   Decision,
   KeyReadOptions,
@@ -98,13 +98,13 @@ export type {
   KeyUpdateOptions,
   LastOffset,
 } from "./core/keys/key-stream.js";
-export type { AtomicReceipt } from "../common/api/atomic.js";
-export type { AtomicPart } from "./core/atomic/parts.js";
+export type { AtomicReceipt } from "../common/api/transactions/atomic.js";
+export type { AtomicPart } from "./core/transactions/atomic/parts.js";
 export type { Transaction, TransactionWriteOptions } from "./core/transactions/transaction.js";
-export type { Compaction, Erasure } from "../common/api/removal.js";
-export type { AcceptDamageOptions } from "./core/keys/damage.js";
+export type { Compaction, Erasure } from "../common/api/cleaning/removal.js";
+export type { AcceptDamageOptions } from "./core/damage.js";
 export type { DamageReport, LostRange } from "../common/api/damage.js";
-export type { CompactOptions } from "./core/keys/removal.js";
+export type { CompactOptions } from "./core/cleaning/removal.js";
 export type { Table, TableOptions } from "./core/keys/table.js";
 export type { RecordInput } from "./core/options/record-input.js";
 export type { TypedInput, WithData } from "./core/typed/typed-log.js";
@@ -115,10 +115,10 @@ export type {
   Priority,
   QueueSettings,
   QueueStatus,
-} from "../common/api/queues.js";
-export type { JobEvent } from "../common/api/job-events.js";
-export type { Schedule, ScheduleRule } from "../common/api/schedules.js";
-export type { ScheduleOptions, ScheduleValue } from "./core/schedules.js";
+} from "../common/api/queues/queues.js";
+export type { JobEvent } from "../common/api/queues/job-events.js";
+export type { Schedule, ScheduleRule } from "../common/api/queues/schedules.js";
+export type { ScheduleOptions, ScheduleValue } from "./core/queues/schedules.js";
 export type {
   ApplyOptions,
   ClusterSpec,

@@ -7,7 +7,7 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { erasedHeader, erasesKey, removedHeader } from "./api/removal.js";
+import { erasedHeader, erasesKey, removedHeader } from "./api/cleaning/removal.js";
 import {
   decodeRecord,
   encodeRecords,

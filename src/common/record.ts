@@ -23,7 +23,7 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import type { JobRecord } from "./api/queues.js";
+import type { JobRecord } from "./api/queues/queues.js";
 import type { RecordDetails, RecordHeader } from "./api/record-details.js";
 import { ProglogError } from "./errors.js";
 

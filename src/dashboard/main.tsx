@@ -26,16 +26,16 @@ import type { Polled } from "./data/poll.js";
 import { visible } from "./data/record-text.js";
 import { access, followWithToken, serverName, signOut } from "./data/requests.js";
 import { useSignal } from "./data/signal.js";
-import { AllSchedules } from "./pages/all-schedules.js";
+import { AllSchedules } from "./queues/all-schedules.js";
 import { ClusterPage } from "./pages/cluster.js";
-import { GroupPage } from "./pages/group.js";
-import { GroupsPage } from "./pages/groups.js";
-import { JobPage } from "./pages/job.js";
+import { GroupPage } from "./kafka/group.js";
+import { GroupsPage } from "./kafka/groups.js";
+import { JobPage } from "./queues/job.js";
 import { LogPage } from "./pages/log.js";
 import { Overview } from "./pages/overview.js";
-import { QueuePage } from "./pages/queue.js";
-import { QueuesPage } from "./pages/queues.js";
-import { TopicPage } from "./pages/topic.js";
+import { QueuePage } from "./queues/queue.js";
+import { QueuesPage } from "./queues/queues.js";
+import { TopicPage } from "./kafka/topic.js";
 
 /** The title, the path and the picture of each section. */
 const sections = [

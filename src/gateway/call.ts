@@ -8,7 +8,7 @@ import type { Call } from "../common/api/operations.js";
 import { checkScope, forwardedRequest, sharedHandlers } from "../service/handlers.js";
 import type { Context, Handlers, SharedServices } from "../service/handlers.js";
 import type { PeerCalls } from "../service/peer-calls.js";
-import { watchForCold } from "./cold-reads.js";
+import { watchForCold } from "./bucket/cold-reads.js";
 import type { GatewayLogs } from "./logs.js";
 import type { GatewayMembers } from "./members.js";
 

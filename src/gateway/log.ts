@@ -8,7 +8,7 @@
  * A gateway must never repeat a write that may have been applied. It must never show a client
  * `not-leader`, because the client may not be able to reach the leader.
  */
-import { KeysCheck, passBeforeAppend } from "../client/grpc/keys-check.js";
+import { KeysCheck, passBeforeAppend } from "../client/grpc/keys/check.js";
 import type { From } from "../client/core/options/read-options.js";
 import { ConsumerTimeout } from "../client/core/wait-timeout.js";
 import { LogReads } from "../client/grpc/consume/log-reads.js";
@@ -16,7 +16,7 @@ import { RangeReader } from "../client/grpc/consume/range-reader.js";
 import { channelsOfLog } from "../client/grpc/log-channels.js";
 import type { ClientChannels } from "../client/grpc/node-calls.js";
 import type { Deadline } from "../client/grpc/servers.js";
-import { needsIndex } from "../common/api/keys.js";
+import { needsIndex } from "../common/api/keys/keys.js";
 import { sleep } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
@@ -43,7 +43,7 @@ import { PageFill } from "../service/records/page-fill.js";
 import { checkConcern } from "../service/records/write-concern.js";
 import { waitFor, waitForCall } from "../service/waiting.js";
 import type { ProducerSequence } from "../state-machine/producers.js";
-import { watchForCold } from "./cold-reads.js";
+import { watchForCold } from "./bucket/cold-reads.js";
 import type { KnownBounds } from "./known-bounds.js";
 import type { GatewayMembers } from "./members.js";
 
@@ -103,7 +103,7 @@ export class GatewayLog implements LogService {
   readonly #bounds: KnownBounds;
   /**
    * Checks that the default log has an index by key. Undefined for a named log, which needs no
-   * check (keys-check.ts).
+   * check (keys/check.ts).
    */
   readonly #keys: KeysCheck | undefined;
   /**

@@ -6,8 +6,8 @@
  * a queue, is shown with all of its series or with none.
  */
 import { lostCountOf } from "../common/api/concerns.js";
-import type { QueueStatus } from "../common/api/queues.js";
-import { jobStates } from "../common/api/queues.js";
+import type { QueueStatus } from "../common/api/queues/queues.js";
+import { jobStates } from "../common/api/queues/queues.js";
 import type { Steps } from "../common/work-budget.js";
 
 export const boundedGaugeTable = {

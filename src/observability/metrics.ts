@@ -9,8 +9,8 @@ import { Counter } from "prom-client";
 
 import { finish } from "../common/work-budget.js";
 import { boundedText, emptyReading } from "./bounded-gauges.js";
-import { bucketGauges } from "./bucket-gauges.js";
-import type { BucketReading } from "./bucket-gauges.js";
+import { bucketGauges } from "./bucket/gauges.js";
+import type { BucketReading } from "./bucket/gauges.js";
 import { securityGauges, MetricsPage } from "./gauges.js";
 import type { AccessReading, GaugeTable } from "./gauges.js";
 import { Histogram } from "./histogram.js";

@@ -4,7 +4,7 @@
  * at a time.
  *
  * The applier waits while the commit log still has too much to write to its files, while a rewrite
- * is waiting for disk space (retention/rewrite-space.ts), and while a snapshot is being installed.
+ * is waiting for disk space (cleaning/rewrite-space.ts), and while a snapshot is being installed.
  *
  * Invariant: an entry that was read from disk is only applied if the log still has an entry with
  * the same index and term. The entry may have been truncated during the read, and another one

@@ -8,7 +8,7 @@
  *   condition didn't hold.
  * - Unknown: it reached a log, and then its time ran out or leadership was lost.
  */
-import { inPart } from "../common/api/atomic.js";
+import { inPart } from "../common/api/transactions/atomic.js";
 import { present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";

@@ -4,8 +4,8 @@
  */
 import { ProglogError } from "../common/errors.js";
 import type { Refusal } from "../raft/index.js";
-import type { CursorAnswer } from "../state-machine/cursor-table.js";
-import type { JobFault } from "../state-machine/queues/queue-table.js";
+import type { CursorAnswer } from "../state-machine/cursors/table.js";
+import type { JobFault } from "../state-machine/queues/table.js";
 
 /** The error for a log that never existed or was deleted. */
 export function unknownLog(detail: string): ProglogError {

@@ -3,10 +3,10 @@
  *
  * Nothing here removes a record from a log. It only deletes files that the state no longer needs.
  */
-import type { WipeState } from "../common/api/removal.js";
+import type { WipeState } from "../common/api/cleaning/removal.js";
 import { ProglogError } from "../common/errors.js";
 import type { ReplicaLoop, ReplicaParts } from "./loop.js";
-import type { DiskWiper } from "./retention/disk-wiper.js";
+import type { DiskWiper } from "./cleaning/disk-wiper.js";
 import { copies } from "./watch/disk-watch.js";
 
 /**

@@ -6,11 +6,11 @@
  * them all, and its results are upper limits.
  */
 import type { Entry } from "../raft/index.js";
-import type { CleaningChange } from "../state-machine/cleaning-table.js";
+import type { CleaningChange } from "../state-machine/cleaning/table.js";
 import { decodeCommand, decodeConditions, decodeParts } from "../state-machine/command.js";
 import { LogTable } from "../state-machine/log-table.js";
 import type { LogChanges } from "../state-machine/log-table.js";
-import type { QueueChange } from "../state-machine/queues/queue-table.js";
+import type { QueueChange } from "../state-machine/queues/table.js";
 import type { Checkpoint, LogState } from "../storage/checkpoint/checkpoint.js";
 import { blockBytes } from "../storage/disk/disk-space.js";
 import { EntryError, kindNameOf } from "../storage/entry-error.js";

@@ -28,7 +28,7 @@ import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import type { Configuration, Member } from "../raft/index.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
-import { keysDirectory } from "../replica/indexes/key-indexes.js";
+import { keysDirectory } from "../replica/keys/indexes.js";
 import { withInheritedObjects } from "../storage/bucket/bucket-state.js";
 import { checkTerm } from "../storage/checkpoint/checkpoint-check.js";
 import { allSegments, emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";

@@ -8,8 +8,8 @@
 import type { Clock } from "../common/clock.js";
 import type { Entry } from "../raft/index.js";
 import { inputOf } from "../replica/applier.js";
-import type { BucketChange } from "../state-machine/bucket-table.js";
-import type { RewriteChange } from "../state-machine/cleaning-table.js";
+import type { BucketChange } from "../state-machine/bucket/table.js";
+import type { RewriteChange } from "../state-machine/cleaning/table.js";
 import { decodeCommand, encodeCommand, encodeParts } from "../state-machine/command.js";
 import { StateMachine } from "../state-machine/state-machine.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";

@@ -5,7 +5,7 @@
  * belongs.
  */
 import { ProglogError } from "../common/errors.js";
-import { patternProblem } from "./key-scope.js";
+import { patternProblem } from "./keys/scope.js";
 import { isLogList } from "./log-scope.js";
 import { rights } from "./rights.js";
 import type { Right } from "./rights.js";
@@ -15,7 +15,7 @@ export interface Entry {
   readonly name: string;
   readonly right: Right;
   readonly logs: readonly string[] | undefined;
-  /** Keys, or prefixes followed by `*`. `{name}` stands for a claim (key-scope.ts). */
+  /** Keys, or prefixes followed by `*`. `{name}` stands for a claim (keys/scope.ts). */
   readonly keys: readonly string[] | undefined;
   readonly token?: string;
   /** A DNS name of a certificate, or its common name if it has no DNS names. */

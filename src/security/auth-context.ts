@@ -10,7 +10,7 @@ import { ProglogError } from "../common/errors.js";
 import type { Access } from "./access.js";
 import { auditEventOf, isAudited, isRefusal, unenforcedPrefix } from "./audit.js";
 import type { Audit, AuditEvent, Principal } from "./audit.js";
-import { keepsKeys } from "./key-scope.js";
+import { keepsKeys } from "./keys/scope.js";
 import type { LogScope } from "./log-scope.js";
 import { anonymousGrant, Permissions } from "./permissions.js";
 import type { Credentials } from "./permissions.js";

@@ -5,7 +5,7 @@
 import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";
 import type { Fields } from "./access-content.js";
-import type { KeyScope } from "./key-scope.js";
+import type { KeyScope } from "./keys/scope.js";
 import { everyLog, LogScope } from "./log-scope.js";
 import type { LogUser } from "./log-scope.js";
 import { includes, rights } from "./rights.js";

@@ -13,7 +13,7 @@ import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";
 import { invalid, isFields, isText, readContent } from "./access-content.js";
 import type { Entry, IssuerEntry } from "./access-content.js";
-import { commonKeys, rangeOf, rangesFor } from "./key-scope.js";
+import { commonKeys, rangeOf, rangesFor } from "./keys/scope.js";
 import { commonLogs } from "./log-scope.js";
 import { anonymousGrant, areKeyScoped, Permissions } from "./permissions.js";
 import type { Credentials, Grant, SignedToken } from "./permissions.js";

@@ -13,7 +13,7 @@ import { IssuerKeys } from "./issuer-keys.js";
 import type { IssuerParts } from "./issuer-keys.js";
 import { claimsIn } from "./jwt.js";
 import type { Check, TokenProblem } from "./jwt.js";
-import { rangeOf } from "./key-scope.js";
+import { rangeOf } from "./keys/scope.js";
 import { isLogList } from "./log-scope.js";
 import type { Narrowing, SignedToken } from "./permissions.js";
 import { hashOf } from "./rules.js";

@@ -6,7 +6,7 @@
  * pass it around, and it could be applied long after its caller gave up.
  */
 import { ownApiVersion } from "../common/api/api-version.js";
-import { logsOfAtomic } from "../common/api/atomic.js";
+import { logsOfAtomic } from "../common/api/transactions/atomic.js";
 import { requireAdded } from "../common/api/cluster-change.js";
 import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { eventsIn, operations } from "../common/api/operations.js";
@@ -30,23 +30,23 @@ import type { NodeBucket } from "./bucket/node-bucket.js";
 import type { Cleaning } from "./cleaning/cleaning.js";
 import type { CatchUp } from "./cluster/catch-up.js";
 import type { ConsistencyCheck } from "./consistency-check/consistency-check.js";
-import type { GroupResets } from "./cursors/group-resets.js";
-import type { Groups, VisibleLogs } from "./cursors/groups.js";
+import type { GroupResets } from "./kafka/group-resets.js";
+import type { Groups, VisibleLogs } from "./kafka/groups.js";
 import type { Damage } from "./damage/damage.js";
 import { notLeaderError } from "./leader.js";
 import { recordsOf } from "./log-sources.js";
 import type { LogSources } from "./log-sources.js";
-import { stampOf } from "./logs/topics.js";
-import type { Topic, Topics, TopicSettings } from "./logs/topics.js";
+import { stampOf } from "./kafka/topics.js";
+import type { Topic, Topics, TopicSettings } from "./kafka/topics.js";
 import { listVisible } from "./logs/visible-logs.js";
 import type { PeerCalls } from "./peer-calls.js";
 import type { Queues } from "./queues/queues.js";
 import type { ReaderMemory } from "./readers/reader-memory.js";
-import type { AtomicAppends } from "./records/atomic-appends.js";
-import { readKey } from "./records/key-read.js";
+import type { AtomicAppends } from "./transactions/atomic-appends.js";
+import { readKey } from "./keys/read.js";
 import { namedProducer, relayedProducer } from "./records/producer.js";
 import type { SeriesAppends } from "./records/series-appends.js";
-import type { Schedules } from "./schedules/schedules.js";
+import type { Schedules } from "./queues/schedules/schedules.js";
 import type { Tickets } from "./tickets.js";
 
 /**

@@ -59,10 +59,10 @@ import {
 } from "../storage/frame.js";
 import type { FrameHeader, FrameKind } from "../storage/frame.js";
 import { checksumOfRecords } from "../storage/record-cuts.js";
-import type { CursorStep } from "./cursor-table.js";
+import type { CursorStep } from "./cursors/table.js";
 import type { ProducerSequence } from "./producers.js";
-import type { AttemptFacts, JobStep } from "./queues/queue-table.js";
-import type { ScheduleStep } from "./schedule-table.js";
+import type { AttemptFacts, JobStep } from "./queues/table.js";
+import type { ScheduleStep } from "./queues/schedule-table.js";
 
 const placeBytes = 20;
 /** Size of a part block. */

@@ -6,7 +6,7 @@ import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { compareProducers, positionOf } from "../storage/checkpoint/rows.js";
 import type { ProducerRow } from "../storage/checkpoint/rows.js";
-import { distance } from "./kafka-sequences.js";
+import { distance } from "./kafka/sequences.js";
 
 /**
  * A producer's append that is in the log. A void append has a count of 0: it uses up a sequence

@@ -26,7 +26,7 @@ import type { Clock } from "../common/clock.js";
 import { positionOf } from "../storage/checkpoint/rows.js";
 import type { IdempotencyPageRow, ProducerRow } from "../storage/checkpoint/rows.js";
 import { IdempotencyKeys } from "./idempotency-keys.js";
-import { distance, epochOf, epochSequences, wrapSequence } from "./kafka-sequences.js";
+import { distance, epochOf, epochSequences, wrapSequence } from "./kafka/sequences.js";
 import { ProducerList, appendCountMax, isAfter } from "./producer-list.js";
 import type { DeduplicationStore, RememberedAppend } from "./producer-list.js";
 

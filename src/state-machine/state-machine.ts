@@ -23,16 +23,16 @@ import { EntryError, kindNameOf } from "../storage/entry-error.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
 import type { FrameHeader } from "../storage/frame.js";
 import { checksumOfRecords } from "../storage/record-cuts.js";
-import { atomicDuplicateOf } from "./atomic-duplicates.js";
-import type { AtomicDuplicate } from "./atomic-duplicates.js";
-import { BucketTable } from "./bucket-table.js";
-import { CleaningTable } from "./cleaning-table.js";
-import type { CleaningChange } from "./cleaning-table.js";
+import { atomicDuplicateOf } from "./transactions/atomic-duplicates.js";
+import type { AtomicDuplicate } from "./transactions/atomic-duplicates.js";
+import { BucketTable } from "./bucket/table.js";
+import { CleaningTable } from "./cleaning/table.js";
+import type { CleaningChange } from "./cleaning/table.js";
 import { decodeCommand, decodeConditions, decodeParts } from "./command.js";
 import type { Condition, DecodedPart, Settings } from "./command.js";
-import { CursorTable } from "./cursor-table.js";
-import type { CursorAnswer } from "./cursor-table.js";
-import { GroupTable } from "./group-table.js";
+import { CursorTable } from "./cursors/table.js";
+import type { CursorAnswer } from "./cursors/table.js";
+import { GroupTable } from "./kafka/group-table.js";
 import { LogTable } from "./log-table.js";
 import type { LogChange, LogChanges } from "./log-table.js";
 import { Producers, idIn, isGapless } from "./producers.js";
@@ -45,9 +45,9 @@ import type {
   SequenceOutcome,
 } from "./producers.js";
 import { Events } from "./queues/events.js";
-import { QueueTable } from "./queues/queue-table.js";
-import type { AttemptEnd, JobFault } from "./queues/queue-table.js";
-import { ScheduleTable } from "./schedule-table.js";
+import { QueueTable } from "./queues/table.js";
+import type { AttemptEnd, JobFault } from "./queues/table.js";
+import { ScheduleTable } from "./queues/schedule-table.js";
 import { tableEntries, tableOf } from "./table.js";
 import type { Table, Tables } from "./table.js";
 

@@ -10,12 +10,12 @@ import type { Floors } from "../storage/checkpoint/checkpoint.js";
 import type { GroupRow, Rows } from "../storage/checkpoint/rows.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
-import type { BucketChange } from "./bucket-table.js";
-import type { CleaningChange } from "./cleaning-table.js";
-import type { CursorAnswer, CursorChange } from "./cursor-table.js";
-import type { GroupChange } from "./group-table.js";
-import type { QueueAnswer, QueueChange } from "./queues/queue-table.js";
-import type { ScheduleAnswer, ScheduleChange } from "./schedule-table.js";
+import type { BucketChange } from "./bucket/table.js";
+import type { CleaningChange } from "./cleaning/table.js";
+import type { CursorAnswer, CursorChange } from "./cursors/table.js";
+import type { GroupChange } from "./kafka/group-table.js";
+import type { QueueAnswer, QueueChange } from "./queues/table.js";
+import type { ScheduleAnswer, ScheduleChange } from "./queues/schedule-table.js";
 
 /** The changes that each table takes, and its answer to each. */
 interface Shapes {

@@ -91,7 +91,7 @@ export const frameKinds = {
   barrier: 18,
   /**
    * Commit log only: the records that remain in a range of offsets
-   * (commit-log/compacted-frames.ts).
+   * (commit-log/cleaning/compacted-frames.ts).
    */
   survivors: 24,
 } as const;

@@ -14,14 +14,14 @@ import { ProglogError } from "../common/errors.js";
 import { ClusterServiceService as cluster } from "../gen/cluster/v1/cluster.js";
 import { LogService as log } from "../gen/log/v1/log.js";
 import { requireAddress } from "./addresses.js";
-import * as atomic from "./atomic.js";
+import * as atomic from "./transactions/atomic.js";
 import {
   cursorChangeFromWire,
   cursorChangeToWire,
   cursorFromWire,
   cursorToWire,
-} from "./cursors.js";
-import * as pages from "./key-pages.js";
+} from "./cursors/cursors.js";
+import * as pages from "./keys/pages.js";
 import {
   logFromWire,
   logToWire,
@@ -32,12 +32,12 @@ import {
   withPlainSettings,
   withWireSettings,
 } from "./logs.js";
-import * as queues from "./queues.js";
-import * as removal from "./removal.js";
-import * as schedules from "./schedules.js";
+import * as queues from "./queues/queues.js";
+import * as removal from "./cleaning/removal.js";
+import * as schedules from "./queues/schedules.js";
 import { offsetFrom } from "./records.js";
 import * as series from "./series.js";
-import * as topics from "./topics.js";
+import * as topics from "./kafka/topics.js";
 
 /**
  * An operation as bytes. A decoder throws if the bytes are malformed. It returns a function that

@@ -14,10 +14,10 @@
 import { perMessageMax } from "../common/api/append-batching.js";
 import type { Conditions } from "../common/api/append-batching.js";
 import type { GappedBatch } from "../common/api/gapped-batch.js";
-import { uniqueOf } from "../common/api/job-options.js";
-import type { KeyCondition, Unique } from "../common/api/keys.js";
+import { uniqueOf } from "../common/api/queues/job-options.js";
+import type { KeyCondition, Unique } from "../common/api/keys/keys.js";
 import type { CursorMove } from "../common/api/log-description.js";
-import type { JobFinish } from "../common/api/queues.js";
+import type { JobFinish } from "../common/api/queues/queues.js";
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import { tracesMax } from "../common/traceparent.js";

@@ -4,7 +4,7 @@
  */
 import type { SeriesRequest, SeriesResult } from "../common/api/series.js";
 import type { ProduceSeriesRequest, ProduceSeriesResponse } from "../gen/log/v1/log.js";
-import { conditionFromWire, conditionToWire, longFromWire, longToWire } from "./queues.js";
+import { conditionFromWire, conditionToWire, longFromWire, longToWire } from "./queues/queues.js";
 
 export function requestToWire(request: SeriesRequest): ProduceSeriesRequest {
   const appends = request.appends.map(({ records, ifUnchanged, ...append }) => ({

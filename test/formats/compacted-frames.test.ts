@@ -5,7 +5,10 @@
 import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../src/common/record.js";
-import { CompactedFrames, removedBy } from "../../src/storage/commit-log/compacted-frames.js";
+import {
+  CompactedFrames,
+  removedBy,
+} from "../../src/storage/commit-log/cleaning/compacted-frames.js";
 import { frameHeaderBytes } from "../../src/storage/frame.js";
 
 /** Rewrites batches of records that start at offset 42, and are 200 ms apart. */

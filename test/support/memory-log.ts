@@ -2,10 +2,10 @@
  * A node's log in memory, for tests of the servers. It behaves as src/service/api.ts describes.
  * Tests can delay commits and pages, set the next error, or name another leader.
  */
-import type { KeyCondition } from "../../src/common/api/keys.js";
+import type { KeyCondition } from "../../src/common/api/keys/keys.js";
 import type { Clock } from "../../src/common/clock.js";
-import { needsIndex } from "../../src/common/api/keys.js";
-import { matcherOf } from "../../src/common/api/record-match.js";
+import { needsIndex } from "../../src/common/api/keys/keys.js";
+import { matcherOf } from "../../src/common/api/keys/record-match.js";
 import { ProglogError } from "../../src/common/errors.js";
 import type { ErrorCode, LeaderHint } from "../../src/common/errors.js";
 import {

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 
 import { Client } from "../../../src/client/client.js";
-import type { QueueSettings } from "../../../src/common/api/queues.js";
+import type { QueueSettings } from "../../../src/common/api/queues/queues.js";
 import type { TestCluster } from "../../../test/support/cluster/harness.js";
 
 /** proglog's nodes, or BullMQ's Redis on this machine. */

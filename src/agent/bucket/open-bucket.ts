@@ -5,11 +5,7 @@
  */
 import { systemBudget } from "../../common/system.js";
 import type { Bucket } from "../../storage/bucket/bucket.js";
-import {
-  bucketAddressRule,
-  checkBucketEndpoint,
-  parseBucketAddress,
-} from "../options/bucket-address.js";
+import { bucketAddressRule, checkBucketEndpoint, parseBucketAddress } from "./address.js";
 import { UsageError } from "../../common/usage-error.js";
 
 export interface BucketLocation {

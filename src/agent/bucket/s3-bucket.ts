@@ -31,7 +31,7 @@ import type {
   ListPage,
   ListRequest,
 } from "../../storage/bucket/bucket.js";
-import type { BucketAddress } from "../options/bucket-address.js";
+import type { BucketAddress } from "./address.js";
 import { md5Of, receive, streamOf } from "./bodies.js";
 import { StoreAgent } from "./https-agent.js";
 import {

@@ -16,7 +16,7 @@ import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
 import type { Tags } from "../../common/tags.js";
 import { parseAddress } from "../../wire/addresses.js";
 import { refuseShellPath } from "./shell-paths.js";
-import { bucketAddressRule, parseBucketAddress } from "./bucket-address.js";
+import { bucketAddressRule, parseBucketAddress } from "../bucket/address.js";
 import { formatDuration, parseDuration } from "../../common/text/duration.js";
 import { UsageError } from "../../common/usage-error.js";
 

@@ -5,7 +5,7 @@
  * Options that pass these checks are valid, each by itself and all together. The code that gets
  * them doesn't check them again.
  */
-import { checkBucketEndpoint } from "./bucket-address.js";
+import { checkBucketEndpoint } from "../bucket/address.js";
 import { readValue, valueText, withDefaults } from "./option-kinds.js";
 import type { ValueOf, ValuesOf } from "./option-kinds.js";
 import { optionTable } from "./option-table.js";

@@ -7,7 +7,7 @@ import { formatBytes } from "../../agent/options/option-kinds.js";
 import { partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
 import { atMost } from "../../common/api/record-count.js";
-import { removalDefaults } from "../../common/api/removal.js";
+import { removalDefaults } from "../../common/api/cleaning/removal.js";
 import { tableLines } from "./table.js";
 
 export function isPartition({ name }: LogDescription): boolean {

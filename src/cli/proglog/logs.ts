@@ -30,7 +30,7 @@ import {
 } from "./log-lines.js";
 import { Progress } from "./progress.js";
 import { acceptDamage } from "./records/accept-damage.js";
-import { partitionCounts } from "./topics/partition-notes.js";
+import { partitionCounts } from "./kafka/partition-notes.js";
 import { waitingFor } from "./wait-notices.js";
 
 const actions = ["list", "show", "create", "set", "compact", "accept-damage", "delete"] as const;

@@ -14,7 +14,7 @@ import { counted, countedEntries, timeText } from "../../service/explain/types.j
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn } from "./flags.js";
-import { escapeLine } from "./queue-lines.js";
+import { escapeLine } from "./queues/lines.js";
 import { memberLines } from "./members/member-lines.js";
 
 /** How long the status waits for the list of logs, and an explanation for that of members. */

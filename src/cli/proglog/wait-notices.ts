@@ -6,7 +6,7 @@ import type { Finding } from "../../common/api/cluster-status.js";
 import { sleep } from "../../common/clock.js";
 import type { Session } from "./command.js";
 import type { Progress } from "./progress.js";
-import { escapeLine } from "./queue-lines.js";
+import { escapeLine } from "./queues/lines.js";
 
 const lookMs = 5000;
 

@@ -8,7 +8,7 @@
  * client closes.
  */
 import { CallAbort, forwardAbort, signalOf, unlessAborted } from "../../common/abort.js";
-import type { AtomicReceipt } from "../../common/api/atomic.js";
+import type { AtomicReceipt } from "../../common/api/transactions/atomic.js";
 import { Features } from "../../common/api/features.js";
 import type { LogSettings } from "../../common/api/log-description.js";
 import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js";

@@ -10,8 +10,8 @@ import type { In, Out } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatValue } from "../../common/format-value.js";
 import type { CallOptions, Calls, ClientName } from "./calls.js";
-import { acceptDamage } from "./keys/damage.js";
-import type { AcceptDamageOptions } from "./keys/damage.js";
+import { acceptDamage } from "./damage.js";
+import type { AcceptDamageOptions } from "./damage.js";
 
 /** A member of the cluster, in the list that a node returned. */
 export interface ServerInfo {

@@ -5,11 +5,11 @@
  * Invariant: each request names the log, or the cursor, by its id. So even a request that arrives
  * late never reaches a later log with the same name, and never deletes a later cursor.
  */
-import type { KeyReadRequest, RecordMatch } from "../../common/api/keys.js";
+import type { KeyReadRequest, RecordMatch } from "../../common/api/keys/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
-import type { QueueStatus } from "../../common/api/queues.js";
-import type { Compaction, Erasure } from "../../common/api/removal.js";
-import type { Schedule, ScheduleRule } from "../../common/api/schedules.js";
+import type { QueueStatus } from "../../common/api/queues/queues.js";
+import type { Compaction, Erasure } from "../../common/api/cleaning/removal.js";
+import type { Schedule, ScheduleRule } from "../../common/api/queues/schedules.js";
 import { present } from "../../common/assert.js";
 import { errorIn } from "./error-context.js";
 import type { Context } from "./error-context.js";
@@ -26,13 +26,13 @@ import { listKeys } from "./keys/key-pages.js";
 import type { KeysPage, ListKeysOptions } from "./keys/key-pages.js";
 import { KeyStream } from "./keys/key-stream.js";
 import type { FirstRecords, KeyAppends, KeyTerms } from "./keys/key-stream.js";
-import { compactLog, eraseKey, listErasures } from "./keys/removal.js";
-import type { CompactOptions } from "./keys/removal.js";
+import { compactLog, eraseKey, listErasures } from "./cleaning/removal.js";
+import type { CompactOptions } from "./cleaning/removal.js";
 import type { Markable } from "./keys/markers.js";
 import { Table } from "./keys/table.js";
 import type { Keyed, TableOptions } from "./keys/table.js";
 import type { LogLookup } from "./log-lookup.js";
-import { matchOf } from "./options/key-options.js";
+import { matchOf } from "./keys/options.js";
 import {
   checkBatches,
   checkConsume,
@@ -61,8 +61,8 @@ import {
   putSchedule,
   runSchedule,
   untypedValueOf,
-} from "./schedules.js";
-import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
+} from "./queues/schedules.js";
+import type { ScheduleOptions, ScheduleValue } from "./queues/schedules.js";
 import { validatedSourceOf, validatorOf } from "./typed/invalid-values.js";
 import type { InvalidOptions, TypedConsumeOptions } from "./typed/invalid-values.js";
 import { warnOfUndefined } from "./options/undefined-options.js";

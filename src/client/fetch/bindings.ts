@@ -4,8 +4,8 @@
  */
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { In, Out } from "../../common/api/operations.js";
-import type { InQueue, QueueStatus } from "../../common/api/queues.js";
-import type { Schedule } from "../../common/api/schedules.js";
+import type { InQueue, QueueStatus } from "../../common/api/queues/queues.js";
+import type { Schedule } from "../../common/api/queues/schedules.js";
 import type { ClientName } from "../core/calls.js";
 import { invalid } from "../core/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";

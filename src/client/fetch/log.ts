@@ -30,8 +30,8 @@ import type {
 } from "./appends.js";
 import { dataPath } from "./bindings.js";
 import { findStartAndEnd, HttpConsumer } from "./consumer.js";
-import type { KeyReadLimit } from "./key-read-limit.js";
-import type { HttpKeyReads } from "./key-reads.js";
+import type { KeyReadLimit } from "./keys/read-limit.js";
+import type { HttpKeyReads } from "./keys/reads.js";
 import { HttpCursorRecord, recordOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 import { toJson } from "./servers.js";

@@ -6,7 +6,7 @@
  * doesn't delay the others.
  */
 import { endOffsetOf } from "../../common/api/gapped-batch.js";
-import { needsIndex } from "../../common/api/keys.js";
+import { needsIndex } from "../../common/api/keys/keys.js";
 import { isHole, logRecordOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import type { BatchReceipt } from "../core/appends/append-call.js";
@@ -17,7 +17,7 @@ import type { SharedBuffer } from "../core/shared-buffer.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
 import { closedError } from "../core/errors.js";
-import type { KeysCheck } from "./keys-check.js";
+import type { KeysCheck } from "./keys/check.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
 import { LogBase } from "../core/log-base.js";
 import type { ConsumerWrapper, Range } from "../core/log-base.js";
@@ -32,7 +32,7 @@ import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
 import { heldJobOf } from "../core/queues/job.js";
 import type { TypedView } from "../core/typed/typed-log.js";
 import { ownRecords } from "./consume/consumed-batch.js";
-import { KeyReads } from "./consume/key-reads.js";
+import { KeyReads } from "./keys/reads.js";
 import type { LogReads } from "./consume/log-reads.js";
 import { RangeReader } from "./consume/range-reader.js";
 import { whichLog } from "./log-channels.js";
@@ -85,7 +85,7 @@ export interface ClientLogParts {
   readonly routes: Pick<ProducerParts, "servers" | "streamTo" | "nodes" | "watch">;
   /**
    * Checks that the default log keeps an index by key. Undefined for a named log, which needs no
-   * check (keys-check.ts).
+   * check (keys/check.ts).
    */
   readonly keys?: KeysCheck | undefined;
   /** The first part of the name in a claim. */

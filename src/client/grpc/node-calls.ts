@@ -5,7 +5,7 @@
  * The stream types have only those methods of a grpc-js call that the client uses. Every unary call
  * ends: with an answer, with an error, by its timeout or by its signal.
  */
-import type { RecordMatch } from "../../common/api/keys.js";
+import type { RecordMatch } from "../../common/api/keys/keys.js";
 import type { Call } from "../../common/api/operations.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { RpcCallOptions } from "../../wire/call-options.js";

@@ -7,7 +7,7 @@
  */
 import { withDetails } from "../../common/api/record-details.js";
 import type { RecordHeader } from "../../common/api/record-details.js";
-import { isStub } from "../../common/api/removal.js";
+import { isStub } from "../../common/api/cleaning/removal.js";
 import type { LogRecord, NewContent } from "../../common/record.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { checkRecord, JsonValue } from "../core/options/record-input.js";

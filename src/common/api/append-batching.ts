@@ -6,9 +6,9 @@
  * others aren't. An append with a producer may already be in the log. An append with a write
  * concern may wait a long time for its answer.
  */
-import type { KeyCondition } from "./keys.js";
+import type { KeyCondition } from "./keys/keys.js";
 import type { CursorMove } from "./log-description.js";
-import type { JobFinish } from "./queues.js";
+import type { JobFinish } from "./queues/queues.js";
 
 /**
  * What must be true for an append to be applied. Only parsers, codecs and the code that decides

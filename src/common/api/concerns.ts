@@ -4,7 +4,7 @@
  * This file must not use Node's modules, because it runs in browsers too.
  */
 import type { CursorDescription } from "./log-description.js";
-import type { QueueStatus } from "./queues.js";
+import type { QueueStatus } from "./queues/queues.js";
 
 /** A reader needs attention if it is behind by this many records, and by this much time. */
 const lagWarned = { records: 100, seconds: 5 };

@@ -6,14 +6,19 @@
  * a missing row. Browsers load this file, so it must never import gRPC or a module of Node.
  */
 import { apiVersionFor } from "./api-version.js";
-import { bytesOfAtomic } from "./atomic.js";
-import type { AtomicAnswer, AtomicCalls, AtomicReceipt, AtomicRequest } from "./atomic.js";
-import type { BucketProgress, BucketReport, BucketTask } from "./bucket-calls.js";
+import { bytesOfAtomic } from "./transactions/atomic.js";
+import type {
+  AtomicAnswer,
+  AtomicCalls,
+  AtomicReceipt,
+  AtomicRequest,
+} from "./transactions/atomic.js";
+import type { BucketProgress, BucketReport, BucketTask } from "./bucket/calls.js";
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
 import type { StateAnswer, StateRequest } from "./comparison.js";
-import type { KeyHistoryRequest, KeysRequest, RecordPage } from "./key-pages.js";
-import type { KeyRead, KeyReadRequest } from "./keys.js";
+import type { KeyHistoryRequest, KeysRequest, RecordPage } from "./keys/pages.js";
+import type { KeyRead, KeyReadRequest } from "./keys/keys.js";
 import type {
   AppendOutcome,
   CursorDescription,
@@ -25,17 +30,17 @@ import type {
   OutcomeRequest,
   PutLog,
 } from "./log-description.js";
-import type { HistoryPage, HistoryRequest } from "./job-events.js";
-import type { FoundResult, ResultRequest } from "./job-results.js";
-import type * as queue from "./queues.js";
+import type { HistoryPage, HistoryRequest } from "./queues/job-events.js";
+import type { FoundResult, ResultRequest } from "./queues/job-results.js";
+import type * as queue from "./queues/queues.js";
 import { logSettings } from "./log-settings.js";
-import { queueSettings } from "./queue-settings.js";
+import { queueSettings } from "./queues/settings.js";
 import type { AcceptDamageRequest, DamageReport } from "./damage.js";
-import type * as removal from "./removal.js";
-import type * as schedule from "./schedules.js";
+import type * as removal from "./cleaning/removal.js";
+import type * as schedule from "./queues/schedules.js";
 import { bytesOfSeries } from "./series.js";
 import type { SeriesRequest, SeriesResult } from "./series.js";
-import type * as topic from "./topics.js";
+import type * as topic from "./kafka/topics.js";
 
 /** Names a log. With `logId`, the call fails with `unknown-log` if another log has the name now. */
 interface InLog {

@@ -10,7 +10,7 @@ import type { Features } from "./features.js";
 import type { LogDescription } from "./log-description.js";
 import { logSettings } from "./log-settings.js";
 import type { In, Name, Out } from "./operations.js";
-import { queueSettings } from "./queue-settings.js";
+import { queueSettings } from "./queues/settings.js";
 
 /** The first level with tickets. Older servers can't be asked anything. */
 export const ticketApiVersion = 4;
@@ -40,7 +40,7 @@ export async function suitsUnversionedServer(
   return events === undefined || known?.hasEvents === true;
 }
 
-/** True if a gRPC server lacks the state that selects jobs by their error (wire/queues.ts). */
+/** True if a gRPC server lacks the state that selects jobs by their error (wire/queues/queues.ts). */
 export function lacksErrorState(error: unknown): boolean {
   return has(error, "invalid-request") && error.message.includes("state must be dead or");
 }

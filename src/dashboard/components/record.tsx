@@ -5,7 +5,7 @@
 import type { VNode } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 
-import { erasesKey } from "../../common/api/removal.js";
+import { erasesKey } from "../../common/api/cleaning/removal.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { mayHaveHoles } from "../../common/api/record-count.js";
 import { address, linkWith } from "../data/address.js";
@@ -17,7 +17,7 @@ import type { Header, ShownRecord } from "../data/record-text.js";
 import { followWithToken } from "../data/requests.js";
 import { Card, Chip, Facts, LoadStatus, Step, Time } from "./basics.js";
 import type { Fact } from "./basics.js";
-import { RecordJobs } from "./record-jobs.js";
+import { RecordJobs } from "../queues/record-jobs.js";
 
 /** Characters of a value in a row, and in the card. A link leads to the whole record. */
 const lengthMax = { row: 300, card: 20_000 };

@@ -5,10 +5,10 @@
 import { cursorConcernOf, lostCountOf, queuesByConcern } from "../../common/api/concerns.js";
 import { topicOf } from "../../common/api/log-description.js";
 import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
-import type { QueueStatus } from "../../common/api/queues.js";
+import type { QueueStatus } from "../../common/api/queues/queues.js";
 import { mayHaveHoles } from "../../common/api/record-count.js";
-import { queuesOnFirstPartition } from "../../common/api/topics.js";
-import type { GroupSummary } from "../../common/api/topics.js";
+import { queuesOnFirstPartition } from "../../common/api/kafka/topics.js";
+import type { GroupSummary } from "../../common/api/kafka/topics.js";
 import type { Tone } from "./cluster-health.js";
 import { counted, duration } from "./format.js";
 import { sumOf } from "./samples.js";

@@ -8,7 +8,7 @@ import { webClock } from "../../client/core/web-system.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { startOfLast } from "../../common/api/record-count.js";
 import type { Offsets } from "../../common/api/record-count.js";
-import { erasesKey } from "../../common/api/removal.js";
+import { erasesKey } from "../../common/api/cleaning/removal.js";
 import { pathOf } from "./address.js";
 import type { Parameters } from "./address.js";
 import type { RatedLog } from "./concerns.js";

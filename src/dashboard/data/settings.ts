@@ -2,9 +2,9 @@
  * The settings of logs and queues as the fields of a form, and how typed values become settings.
  * It doesn't touch the page.
  */
-import { queueSettingRows } from "../../common/api/queue-settings.js";
-import type { QueueSettingRow } from "../../common/api/queue-settings.js";
-import { everyMsRange } from "../../common/api/schedules.js";
+import { queueSettingRows } from "../../common/api/queues/settings.js";
+import type { QueueSettingRow } from "../../common/api/queues/settings.js";
+import { everyMsRange } from "../../common/api/queues/schedules.js";
 import { count } from "./format.js";
 
 /** The units of a quantity with their sizes, largest first. */

@@ -4,10 +4,10 @@
  * It holds only the newest records of the events' log, and reads each of them once. A time that
  * they don't cover has no value in a plot, because 0 would say that nothing has happened.
  */
-import { timesOf } from "../../common/api/attempt-times.js";
-import type { AttemptTimes } from "../../common/api/attempt-times.js";
-import type { JobEvent } from "../../common/api/job-events.js";
-import { resultHeader } from "../../common/api/job-results.js";
+import { timesOf } from "../../common/api/queues/attempt-times.js";
+import type { AttemptTimes } from "../../common/api/queues/attempt-times.js";
+import type { JobEvent } from "../../common/api/queues/job-events.js";
+import { resultHeader } from "../../common/api/queues/job-results.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import type { SentRecord } from "./record-text.js";
 import type { Point } from "./samples.js";

@@ -14,7 +14,7 @@ import { isSecondClick } from "../components/actions.js";
 import { Card, fieldOf, Step } from "../components/basics.js";
 import { linkWith, pathOf } from "../data/address.js";
 import { count, duration } from "../data/format.js";
-import type { Draft } from "../data/job-copy.js";
+import type { Draft } from "../queues/job-copy.js";
 import { refresh } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { problemOf, request } from "../data/requests.js";

@@ -8,7 +8,7 @@ import { webClock } from "../../client/core/web-system.js";
 import type { ClusterStatus, MemberStatus } from "../../common/api/cluster-status.js";
 import { memberLabel } from "../../common/api/member-label.js";
 import { Card, Chip, Facts, Heading } from "../components/basics.js";
-import { BucketCard } from "../components/bucket.js";
+import { BucketCard } from "../bucket/bucket.js";
 import { FindingsCard, useExplanation } from "../components/findings.js";
 import { Plot } from "../components/plot.js";
 import { Table } from "../components/table.js";

@@ -10,7 +10,7 @@ import type { CursorDescription, LogDescription } from "../../common/api/log-des
 import { mayHaveHoles } from "../../common/api/record-count.js";
 import { Refusal, useRefusal } from "../components/actions.js";
 import { Facts, Heading, LoadStatus, Tabs } from "../components/basics.js";
-import { PartitionNotice } from "../components/partition.js";
+import { PartitionNotice } from "../kafka/partition.js";
 import { Floating } from "../components/stable-layout.js";
 import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import type { RatedLog } from "../data/concerns.js";
@@ -19,14 +19,14 @@ import { rated } from "../data/logs.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import { AppendForm } from "./append.js";
-import { CursorList } from "./cursors.js";
-import { Keys } from "./keys.js";
+import { CursorList } from "../cursors/cursors.js";
+import { Keys } from "../keys/keys.js";
 import { LogSettings } from "./log-settings.js";
-import { CreateQueue } from "./queue-settings.js";
-import { QueueList, useQueues } from "./queues.js";
+import { CreateQueue } from "../queues/settings.js";
+import { QueueList, useQueues } from "../queues/queues.js";
 import { Records } from "./records.js";
-import { Removal } from "./removal.js";
-import { Schedules } from "./schedules.js";
+import { Removal } from "../cleaning/removal.js";
+import { Schedules } from "../queues/schedules.js";
 import { Search } from "./search.js";
 
 /** The page of the log with this name. */

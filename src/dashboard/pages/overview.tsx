@@ -7,7 +7,7 @@ import { useMemo } from "preact/hooks";
 
 import type { CursorDescription } from "../../common/api/log-description.js";
 import { Concerns, Facts, Heading, LoadStatus } from "../components/basics.js";
-import { BucketFindings } from "../components/bucket.js";
+import { BucketFindings } from "../bucket/bucket.js";
 import { Plot } from "../components/plot.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
@@ -21,7 +21,7 @@ import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
 import { CreateLog } from "./log-settings.js";
-import { deadCount, useQueues } from "./queues.js";
+import { deadCount, useQueues } from "../queues/queues.js";
 
 const recordsOf = ({ records }: LogRow): number => records;
 const lagOf = ({ slowest }: LogRow): number => slowest?.lag ?? -1;

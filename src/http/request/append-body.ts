@@ -12,11 +12,11 @@ import {
   idsOf,
   ruleNames,
   withUnique,
-} from "../../common/api/job-options.js";
-import { keyConditionsMax } from "../../common/api/keys.js";
-import type { KeyCondition } from "../../common/api/keys.js";
-import { delayHeaders, queueRanges } from "../../common/api/queues.js";
-import type { JobFinish } from "../../common/api/queues.js";
+} from "../../common/api/queues/job-options.js";
+import { keyConditionsMax } from "../../common/api/keys/keys.js";
+import type { KeyCondition } from "../../common/api/keys/keys.js";
+import { delayHeaders, queueRanges } from "../../common/api/queues/queues.js";
+import type { JobFinish } from "../../common/api/queues/queues.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import type { Steps } from "../../common/work-budget.js";
@@ -36,7 +36,7 @@ import type { HttpOptions } from "../options.js";
 import { AppendFields } from "./append-fields.js";
 import { producerOfFields, producerOfQuery } from "./append-producer.js";
 import { tooLarge } from "./body.js";
-import { hasJobOptions } from "./job-options.js";
+import { hasJobOptions } from "../queues/job-options.js";
 import {
   booleanField,
   integerField,

@@ -4,8 +4,8 @@
  * This code must never ignore a parameter or guess its value. If a parameter is unknown, repeated,
  * malformed or out of range, the request is refused, and the error names the parameter.
  */
-import { lastMax, searchOf } from "../../common/api/keys.js";
-import type { KeyMatch, RecordMatch } from "../../common/api/keys.js";
+import { lastMax, searchOf } from "../../common/api/keys/keys.js";
+import type { KeyMatch, RecordMatch } from "../../common/api/keys/keys.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import type { Consistency, RangeStart } from "../../service/api.js";
 import { integer } from "../openapi/description.js";

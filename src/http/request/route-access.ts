@@ -26,7 +26,7 @@ export interface GuardedRoute {
   readonly isProbe?: true;
   /**
    * True if the route accepts `access_token`, and itself enforces a token's limit to some keys
-   * (key-access.ts).
+   * (keys/access.ts).
    */
   readonly readsRecords?: true;
 }

@@ -8,7 +8,7 @@
 import { isUtf8 } from "node:buffer";
 
 import type { RecordHeader } from "../../common/api/record-details.js";
-import { isStub } from "../../common/api/removal.js";
+import { isStub } from "../../common/api/cleaning/removal.js";
 import type { Steps } from "../../common/work-budget.js";
 import { listedWork, recordWork } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";

@@ -7,7 +7,7 @@
  * is a comment. In NDJSON it is a space, because JSON allows spaces before a value, while an empty
  * line would break readers that parse each line.
  */
-import type { RecordMatch } from "../../common/api/keys.js";
+import type { RecordMatch } from "../../common/api/keys/keys.js";
 import type { Timer } from "../../common/clock.js";
 import type { ProglogError } from "../../common/errors.js";
 import { batchWork, decodeBatch, slicesOf } from "../../common/record.js";

@@ -5,12 +5,12 @@
  * its end never looks complete. With NDJSON, the connection is cut, not closed. With server-sent
  * events, the last event says why the stream ends.
  */
-import { resumed as resumedMatch } from "../../common/api/keys.js";
+import { resumed as resumedMatch } from "../../common/api/keys/keys.js";
 import type { Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { decodeBatch, slicesOf } from "../../common/record.js";
 import type { RangeStart } from "../../service/api.js";
-import { offsetAt, streamTo } from "../../service/records/search.js";
+import { offsetAt, streamTo } from "../../service/keys/search.js";
 import { kindOfRead } from "../../service/records/stream-permits.js";
 import type { StreamKind } from "../../service/records/stream-permits.js";
 import { batchesOf, Round } from "../../service/records/tails.js";
@@ -21,7 +21,7 @@ import { integer } from "../openapi/description.js";
 import { invalid } from "../request/json-body.js";
 import { parseInteger, Query } from "../request/query.js";
 import { traceIdOf } from "../request/request-span.js";
-import { mayMissKeys } from "../routes/missing-keys.js";
+import { mayMissKeys } from "../keys/missing-keys.js";
 import { rangeStart } from "../routes/range-start.js";
 import { eventBatches } from "./event-source.js";
 import type { EventSourceRequest, StreamStart } from "./event-source.js";

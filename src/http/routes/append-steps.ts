@@ -5,7 +5,7 @@ import type { AppendAnswer, AppendRequest } from "../../service/api.js";
 import type { Exchange } from "../exchange.js";
 import type { ParsedAppend } from "../request/append-body.js";
 import type { Body } from "../request/body.js";
-import { requireJobOptions } from "../request/job-options.js";
+import { requireJobOptions } from "../queues/job-options.js";
 import { timestampText } from "../response/representation.js";
 
 /** Checks what an append needs from the cluster and from its caller, and may create its log. */

@@ -6,8 +6,8 @@
 import type { SettingName } from "../../common/api/log-settings.js";
 import type { ErrorCode } from "../../common/errors.js";
 import { integer, json, logId, query, schema, text } from "../openapi/description.js";
-import { localSettingSchemas } from "../openapi/offloading-schemas.js";
-import { removalSettingSchemas } from "../openapi/removal-schemas.js";
+import { localSettingSchemas } from "../bucket/offloading-schemas.js";
+import { removalSettingSchemas } from "../cleaning/removal-schemas.js";
 import { appendRoutes } from "./append-routes.js";
 import { jsonRoute } from "./json-route.js";
 import { outcomeRoutes } from "./outcome-routes.js";

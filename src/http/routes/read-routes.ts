@@ -5,21 +5,21 @@
  * record with the node before each use. Nothing replaces a record, but retention, compaction or an
  * erasure may remove it, and a new cluster may get the same address.
  */
-import { containsBytesMax, lastMax } from "../../common/api/keys.js";
-import { isStub } from "../../common/api/removal.js";
+import { containsBytesMax, lastMax } from "../../common/api/keys/keys.js";
+import { isStub } from "../../common/api/cleaning/removal.js";
 import { finish } from "../../common/work-budget.js";
 import type { Steps } from "../../common/work-budget.js";
 import { recordWork } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import type { Consistency, ListPage, ListRequest } from "../../service/api.js";
-import { searchPage } from "../../service/records/search.js";
-import type { SearchPage } from "../../service/records/search.js";
+import { searchPage } from "../../service/keys/search.js";
+import type { SearchPage } from "../../service/keys/search.js";
 import { largeAnswerBytes } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
 import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
 import { preferredType } from "../request/accept.js";
 import { invalid } from "../request/json-body.js";
-import { checkOwnQuery, checkOwnRecord, ownPage } from "../request/key-access.js";
+import { checkOwnQuery, checkOwnRecord, ownPage } from "../keys/access.js";
 import { tokenParameter } from "../request/query-token.js";
 import { Query } from "../request/query.js";
 import {
@@ -30,7 +30,7 @@ import {
   recordJsonInSteps,
 } from "../response/representation.js";
 import { serveStream } from "../response/stream.js";
-import { mayMissKeys } from "./missing-keys.js";
+import { mayMissKeys } from "../keys/missing-keys.js";
 import { rangeStart } from "./range-start.js";
 import type { Route } from "./route-table.js";
 

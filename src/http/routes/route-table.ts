@@ -9,7 +9,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
 import { checkClusterId } from "../../service/cluster/cluster-id-check.js";
 import type { Exchange } from "../exchange.js";
-import { OtherKeyError } from "../request/key-access.js";
+import { OtherKeyError } from "../keys/access.js";
 import { traceRequest } from "../request/request-span.js";
 import { checkAccess } from "../request/route-access.js";
 import type { GuardedRoute } from "../request/route-access.js";

@@ -6,22 +6,22 @@
 import { json } from "../openapi/description.js";
 import { openApiOf } from "../openapi/openapi.js";
 import { appendRoutes } from "./append-routes.js";
-import { atomicRoute } from "./atomic-routes.js";
+import { atomicRoute } from "../transactions/atomic-routes.js";
 import { seriesRoute } from "./series-routes.js";
 import { clusterRoutes } from "./cluster-routes.js";
-import { cursorRoutes } from "./cursor-routes.js";
+import { cursorRoutes } from "../cursors/routes.js";
 import { dashboardRoutes } from "./dashboard-routes.js";
 import { healthRoutes } from "./health-routes.js";
-import { keyRoutes } from "./key-routes.js";
+import { keyRoutes } from "../keys/routes.js";
 import { logRoutes } from "./log-routes.js";
 import { outcomeRoutes } from "./outcome-routes.js";
-import { queueRoutes } from "./queue-routes.js";
+import { queueRoutes } from "../queues/routes.js";
 import { readRoutes } from "./read-routes.js";
-import { removalRoutes } from "./removal-routes.js";
+import { removalRoutes } from "../cleaning/removal-routes.js";
 import type { Route } from "./route-table.js";
-import { scheduleRoutes } from "./schedule-routes.js";
+import { scheduleRoutes } from "../queues/schedule-routes.js";
 import { ticketRoute } from "./ticket-routes.js";
-import { topicRoutes } from "./topic-routes.js";
+import { topicRoutes } from "../kafka/topic-routes.js";
 
 const self: Route = {
   method: "GET",

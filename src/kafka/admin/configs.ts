@@ -9,7 +9,7 @@
  * | IncrementalAlterConfigs | 1 the flexible layout                                             |
  */
 import { everyLog } from "../../security/log-scope.js";
-import { configBytesMax, stampOf } from "../../service/logs/topics.js";
+import { configBytesMax, stampOf } from "../../service/kafka/topics.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { waitForLeader } from "../leader-wait.js";

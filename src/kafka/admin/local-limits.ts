@@ -4,7 +4,7 @@
  * Invariant: stored text alone never starts offloading. Before disk format 4, these settings are
  * only stored. They take effect when one of them is set again.
  */
-import type { NewerSettings, Topic } from "../../service/logs/topics.js";
+import type { NewerSettings, Topic } from "../../service/kafka/topics.js";
 import { valueOf } from "./setting-rules.js";
 
 type Config = Topic["config"];

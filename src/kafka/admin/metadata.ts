@@ -17,7 +17,7 @@
  * then closes the connection. A node that hasn't caught up since its start closes it at once.
  */
 import { everyLog } from "../../security/log-scope.js";
-import type { Topic } from "../../service/logs/topics.js";
+import type { Topic } from "../../service/kafka/topics.js";
 import { api, fullScanWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { waitForLeader } from "../leader-wait.js";

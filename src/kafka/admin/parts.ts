@@ -7,7 +7,7 @@ import type { Right } from "../../security/access.js";
 import type { Context } from "../../service/handlers.js";
 import { checkName } from "../../service/logs/replicated-logs.js";
 import type { ReplicatedLogs } from "../../service/logs/replicated-logs.js";
-import type { Topics } from "../../service/logs/topics.js";
+import type { Topics } from "../../service/kafka/topics.js";
 import { waitFor } from "../../service/waiting.js";
 import type { ApiParts, KafkaCall } from "../api.js";
 import type { Brokers } from "../brokers.js";

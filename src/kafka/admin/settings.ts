@@ -8,9 +8,9 @@
  * stays. Such a topic isn't compacted until its policy is set again. It still reports the policy,
  * because Kafka Connect won't start without it.
  */
-import { removalDefaults } from "../../common/api/removal.js";
+import { removalDefaults } from "../../common/api/cleaning/removal.js";
 import { quorumCount } from "../../raft/index.js";
-import type { NewerSettings, Topic, TopicSettings } from "../../service/logs/topics.js";
+import type { NewerSettings, Topic, TopicSettings } from "../../service/kafka/topics.js";
 import { formatAddress } from "../../wire/addresses.js";
 import type { KafkaLimits } from "../api.js";
 import { KafkaError } from "../wire/codes.js";

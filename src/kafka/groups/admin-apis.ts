@@ -6,7 +6,7 @@
  */
 import { topicOf } from "../../common/api/log-description.js";
 import type { Right } from "../../security/access.js";
-import type { StoredOffset } from "../../service/cursors/group-offsets.js";
+import type { StoredOffset } from "../../service/kafka/group-offsets.js";
 import { api, fullScanWork } from "../api.js";
 import type { Api, KafkaCall, Leadership } from "../api.js";
 import { waitForLeader } from "../leader-wait.js";

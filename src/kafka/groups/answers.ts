@@ -3,7 +3,7 @@
  * within the node's memory.
  */
 import { ProglogError } from "../../common/errors.js";
-import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
+import type { GroupOffsets } from "../../service/kafka/group-offsets.js";
 import type { KafkaCall } from "../api.js";
 import { codes, failureOf } from "../wire/codes.js";
 import type { Coordinator } from "./coordinator.js";

@@ -3,8 +3,8 @@
  * Only the leader serves them. Clients send FindCoordinator and ListGroups to any broker, and all
  * others to the coordinator that FindCoordinator has named.
  */
-import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
-import type { Topics } from "../../service/logs/topics.js";
+import type { GroupOffsets } from "../../service/kafka/group-offsets.js";
+import type { Topics } from "../../service/kafka/topics.js";
 import type { Api, ApiParts } from "../api.js";
 import type { LeaderWaitParts } from "../leader-wait.js";
 import { deleteGroups, describeGroups, listGroups } from "./admin-apis.js";

@@ -11,9 +11,9 @@
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import type { GroupMembers } from "../../service/cursors/group-members.js";
-import { groupOf, isGroupName } from "../../service/cursors/group-names.js";
-import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
+import type { GroupMembers } from "../../service/kafka/group-members.js";
+import { groupOf, isGroupName } from "../../service/kafka/group-names.js";
+import type { GroupOffsets } from "../../service/kafka/group-offsets.js";
 import { KafkaError } from "../wire/codes.js";
 import { groupMetadataOf } from "./group-rows.js";
 import { emptyGroupMetadata } from "./group.js";

@@ -2,7 +2,7 @@
  * Turns a group into the rows of the state machine's table, and back. Rows are stored as JSON, so
  * they hold bytes in base64.
  */
-import type { StoredGroup } from "../../state-machine/group-table.js";
+import type { StoredGroup } from "../../state-machine/kafka/group-table.js";
 import type { GroupMemberRow } from "../../storage/checkpoint/rows.js";
 import type { AssignedMember, GroupMetadata } from "./group.js";
 import { copyOf, withBytes } from "./member.js";

@@ -5,8 +5,8 @@
  * cursors and deleting any needs `write`, as in the other interfaces.
  */
 import { partitionName, topicOf } from "../../common/api/log-description.js";
-import type { OffsetFault, StoredOffset } from "../../service/cursors/group-offsets.js";
-import type { Topics } from "../../service/logs/topics.js";
+import type { OffsetFault, StoredOffset } from "../../service/kafka/group-offsets.js";
+import type { Topics } from "../../service/kafka/topics.js";
 import { api, fullScanWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { KafkaError, codes } from "../wire/codes.js";

@@ -7,8 +7,8 @@
  */
 import type { Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { GroupMembers } from "../../service/cursors/group-members.js";
-import { cursorNameOf } from "../../service/cursors/group-names.js";
+import type { GroupMembers } from "../../service/kafka/group-members.js";
+import { cursorNameOf } from "../../service/kafka/group-names.js";
 import { rowOf } from "./group-rows.js";
 import { Group } from "./group.js";
 import type { AssignedMember, GroupMetadata, GroupParts } from "./group.js";

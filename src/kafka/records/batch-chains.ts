@@ -8,7 +8,7 @@
  *
  * Invariant: only batches that are in flight or have failed are kept, and only the newest of those.
  */
-import { wrapSequence } from "../../state-machine/kafka-sequences.js";
+import { wrapSequence } from "../../state-machine/kafka/sequences.js";
 import { codes } from "../wire/codes.js";
 import { batchAt } from "./batch-layout.js";
 import type { Partition } from "./partitions.js";

@@ -6,7 +6,7 @@
  * log starts may be read in vain, because its highest time may be that of a trimmed record.
  */
 import type { RecordBatch } from "../../common/record.js";
-import type { StoredRef, TimeMark } from "../../storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef, TimeMark } from "../../storage/commit-log/bucket/remote-segments.js";
 import { latestTimeOf } from "../../storage/record-time.js";
 
 export interface EvictedTimesParts {

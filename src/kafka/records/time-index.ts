@@ -21,7 +21,7 @@ import type { RecordBatch } from "../../common/record.js";
 import { Semaphore } from "../../common/semaphore.js";
 import { latestTimeOf, recordTime } from "../../storage/record-time.js";
 import type { Lane } from "../../common/work-budget.js";
-import type { SegmentTime } from "../../replica/indexes/segment-times.js";
+import type { SegmentTime } from "../../replica/kafka/segment-times.js";
 import type { LogService } from "../../service/api.js";
 import { DamageError } from "../../storage/damage.js";
 import { sliceCount } from "./batch-layout.js";

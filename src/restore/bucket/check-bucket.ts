@@ -8,7 +8,7 @@
  * only if a second check doesn't find it either, and the base that needs it is still there.
  */
 import type { Entry } from "../../raft/index.js";
-import type { CleaningChange } from "../../state-machine/cleaning-table.js";
+import type { CleaningChange } from "../../state-machine/cleaning/table.js";
 import { decodeCommand } from "../../state-machine/command.js";
 import {
   baseName,
@@ -20,7 +20,7 @@ import type { BaseId } from "../../storage/bucket/objects.js";
 import { Inventory, planRestore } from "../../storage/bucket/restore-plan.js";
 import { objectBytesOf } from "../../storage/bucket/segment-object.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
-import type { StoredRef } from "../../storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.js";
 import type { StoredSegment } from "../../storage/commit-log/segment-ref.js";
 import { DamageError } from "../../storage/damage.js";
 import { frameKinds, readHeader } from "../../storage/frame.js";

@@ -14,7 +14,7 @@ import type { Entry } from "../../raft/index.js";
 import { decodeConditions, decodeParts } from "../../state-machine/command.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
-import { batchesIn } from "../../storage/commit-log/compacted-frames.js";
+import { batchesIn } from "../../storage/commit-log/cleaning/compacted-frames.js";
 import { DamageError } from "../../storage/damage.js";
 import { frameBytesOf, hasRecords, readHeader } from "../../storage/frame.js";
 import { openBase } from "./backup-catalog.js";

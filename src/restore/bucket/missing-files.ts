@@ -8,7 +8,7 @@ import { holeOf } from "../../common/holes.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { withSegments } from "../../storage/bucket/bucket-state.js";
-import { CompactedFrames } from "../../storage/commit-log/compacted-frames.js";
+import { CompactedFrames } from "../../storage/commit-log/cleaning/compacted-frames.js";
 import { bytesIn, generationOf, logDirectory } from "../../storage/commit-log/segment.js";
 import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";

@@ -8,7 +8,7 @@ import { BucketError, isNotFound } from "../../storage/bucket/bucket.js";
 import { objectBytesOf } from "../../storage/bucket/segment-object.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { CompressedFile, isCompressed } from "../../storage/commit-log/compressed-file.js";
-import type { StoredRef } from "../../storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import type { StoredBytes } from "../../storage/commit-log/segment-bytes.js";

@@ -11,8 +11,8 @@
  */
 import type { ServerWritableStream } from "@grpc/grpc-js";
 
-import { lastMax, searchOf } from "../../common/api/keys.js";
-import type { KeyMatch, RecordMatch } from "../../common/api/keys.js";
+import { lastMax, searchOf } from "../../common/api/keys/keys.js";
+import type { KeyMatch, RecordMatch } from "../../common/api/keys/keys.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";

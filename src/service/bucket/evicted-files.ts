@@ -11,7 +11,7 @@ import type { Replica } from "../../replica/replica.js";
 import { isNotFound } from "../../storage/bucket/bucket.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
-import type { StoredRef } from "../../storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.js";
 import { isEvicted, logDirectory, segmentOfFile } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";

@@ -3,7 +3,7 @@
  * objects: sealed segments, the journal (the committed entries), and bases (checkpoints with the
  * records that have no object yet). A restore takes a base, and replays the journal after it.
  * Entries record the results, so the next leader goes on from there
- * (state-machine/bucket-table.ts).
+ * (state-machine/bucket/table.ts).
  *
  * First, the leader records the bucket's address, and finds the journal's end. Then one task
  * uploads the journal (journal.ts). Another works in rounds, so that these steps can't race:
@@ -28,7 +28,7 @@
  * log stops uploading and deleting", "an address is recorded only once it works, and a node with
  * another says so".
  */
-import type { BucketProgress, BucketReport } from "../../common/api/bucket-calls.js";
+import type { BucketProgress, BucketReport } from "../../common/api/bucket/calls.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import type { Member } from "../../raft/index.js";

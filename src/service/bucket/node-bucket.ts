@@ -7,7 +7,7 @@
  * and the new leader catches up".
  */
 import { unlessAborted } from "../../common/abort.js";
-import type { BucketProgress, BucketReport, BucketTask } from "../../common/api/bucket-calls.js";
+import type { BucketProgress, BucketReport, BucketTask } from "../../common/api/bucket/calls.js";
 import { present } from "../../common/assert.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";

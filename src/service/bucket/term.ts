@@ -7,7 +7,7 @@ import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Replica } from "../../replica/replica.js";
-import type { BucketChange } from "../../state-machine/bucket-table.js";
+import type { BucketChange } from "../../state-machine/bucket/table.js";
 import type { BucketState } from "../../storage/checkpoint/checkpoint.js";
 import type { BucketClient } from "./bucket-client.js";
 import type { BucketLimits } from "./limits.js";

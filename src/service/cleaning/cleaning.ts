@@ -2,9 +2,9 @@
  * The service for compaction and erasure, on top of this node's replica (ADR-0051, ADR-0052). The
  * leader answers the calls and does the work.
  */
-import { checkRange } from "../../common/api/queues.js";
-import type * as api from "../../common/api/removal.js";
-import { removalWaitMsMax } from "../../common/api/removal.js";
+import { checkRange } from "../../common/api/queues/queues.js";
+import type * as api from "../../common/api/cleaning/removal.js";
+import { removalWaitMsMax } from "../../common/api/cleaning/removal.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
@@ -16,7 +16,7 @@ import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import { noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import type { PeerCalls } from "../peer-calls.js";
-import { requireKeys } from "../records/key-guard.js";
+import { requireKeys } from "../keys/guard.js";
 import { invalid, isOffset } from "../records/log-handle.js";
 import { waitForCall } from "../waiting.js";
 import { bytesBetween, Compactor } from "./compactor.js";

@@ -22,7 +22,7 @@ import {
 } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Replica } from "../../replica/replica.js";
-import type { RemovalSettings } from "../../state-machine/cleaning-table.js";
+import type { RemovalSettings } from "../../state-machine/cleaning/table.js";
 import type { CompactionRow } from "../../storage/checkpoint/rows.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import type { Deadlines } from "./deadlines.js";

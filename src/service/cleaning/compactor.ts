@@ -11,7 +11,7 @@
  * 3. It then reads the segments, oldest first. A record goes if its key has a newer offset. The
  *    active segment is sealed first, and small segments are merged (rewriter.ts).
  * 4. A `rewrite` entry lists the offsets that a segment loses. Every member writes the same new
- *    segment from its own copy (state-machine/cleaning-table.ts). The other records keep their
+ *    segment from its own copy (state-machine/cleaning/table.ts). The other records keep their
  *    offsets.
  * 5. A checkpoint lets the old files go, and a `passed` entry moves the end of the clean part.
  * 6. A tombstone stays for `tombstoneMs` after the pass that removed its key's records, so that

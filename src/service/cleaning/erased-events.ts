@@ -5,8 +5,8 @@
  * that was restored on its own is unknown until a queue names it. And the events of a job without a
  * key are stored under the job's name, which can also be the key of other jobs.
  */
-import { eventIn } from "../../common/api/job-events.js";
-import { resultHeader } from "../../common/api/job-results.js";
+import { eventIn } from "../../common/api/queues/job-events.js";
+import { resultHeader } from "../../common/api/queues/job-results.js";
 import { decodeFrom, decodeRecord, isHole } from "../../common/record.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";

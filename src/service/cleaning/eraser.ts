@@ -27,7 +27,7 @@ import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { isDamage } from "../../storage/damage.js";
-import { keepsKeys } from "../records/key-guard.js";
+import { keepsKeys } from "../keys/guard.js";
 import type { PassParts } from "./compaction-pass.js";
 import { collidingKeysIn, isEventBefore, jobNameAt, sharedWith } from "./erased-events.js";
 import { hasKeyAt, KeyOffsets } from "./key-offsets.js";

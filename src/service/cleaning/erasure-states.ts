@@ -3,8 +3,8 @@
  *
  * The replicated state records the current step. Only the leader knows what blocks it.
  */
-import { erasureStates } from "../../common/api/removal.js";
-import type { Erasure } from "../../common/api/removal.js";
+import { erasureStates } from "../../common/api/cleaning/removal.js";
+import type { Erasure } from "../../common/api/cleaning/removal.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import { lostButInBackup } from "../bucket/last-copies.js";

@@ -5,7 +5,7 @@
  * After a wipe, a lagging member needs a snapshot. So a wipe is delayed for almost an hour, to
  * cover many removals at once, unless a caller is waiting for it.
  */
-import type { WipeState } from "../../common/api/removal.js";
+import type { WipeState } from "../../common/api/cleaning/removal.js";
 import type { Clock } from "../../common/clock.js";
 import type { Member } from "../../raft/index.js";
 import type { Task } from "../../replica/background.js";

@@ -12,10 +12,10 @@ import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
-import { checkHolder, checkRange } from "../../common/api/queues.js";
+import { checkHolder, checkRange } from "../../common/api/queues/queues.js";
 import { cursorError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import type { CursorAnswer, CursorChange } from "../../state-machine/cursor-table.js";
+import type { CursorAnswer, CursorChange } from "../../state-machine/cursors/table.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
 import { holdingPermit, leaderHint, noLeaderError, notApplied } from "../leader.js";
@@ -23,8 +23,8 @@ import { checkName } from "../logs/replicated-logs.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
 import { waitForCall } from "../waiting.js";
-import { committerOf, groupOf } from "./group-names.js";
-import { GroupOffsets } from "./group-offsets.js";
+import { committerOf, groupOf } from "../kafka/group-names.js";
+import { GroupOffsets } from "../kafka/group-offsets.js";
 import { unreadAt } from "./unread.js";
 
 /** How long a claim lasts without a renewal, unless it has a `leaseMs`. */

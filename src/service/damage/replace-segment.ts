@@ -7,8 +7,8 @@
 import { ProglogError } from "../../common/errors.js";
 import { isHole, slicesOf } from "../../common/record.js";
 import type { Replica } from "../../replica/replica.js";
-import type { RewriteChange } from "../../state-machine/cleaning-table.js";
-import { CompactedFrames } from "../../storage/commit-log/compacted-frames.js";
+import type { RewriteChange } from "../../state-machine/cleaning/table.js";
+import { CompactedFrames } from "../../storage/commit-log/cleaning/compacted-frames.js";
 import { batchesAround, intactFrames } from "../../storage/commit-log/salvage.js";
 import { isEvicted, segmentId } from "../../storage/commit-log/segment.js";
 import { SparseIndex } from "../../storage/commit-log/sparse-index.js";

@@ -14,7 +14,7 @@ import { unknownLog } from "../../replica/refusals.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
 import { segmentName } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { keepsKeys } from "../records/key-guard.js";
+import { keepsKeys } from "../keys/guard.js";
 import type { CopiesParts } from "./copies.js";
 import { replaceSegment } from "./replace-segment.js";
 import type { ReplaceSegmentParts } from "./replace-segment.js";

@@ -21,7 +21,7 @@ import type { FormerMembers } from "../cluster/former-members.js";
 import type { VoteRefusals } from "../cluster/vote-refusals.js";
 import type { PeerCalls } from "../peer-calls.js";
 import type { MemberAddress } from "./addresses.js";
-import type { BucketView } from "./bucket-findings.js";
+import type { BucketView } from "../bucket/findings.js";
 import type { DifferenceFacts } from "./difference-findings.js";
 import type { AccessFacts } from "./access-findings.js";
 import { explainLocally, summaryOf } from "./findings.js";

@@ -9,12 +9,16 @@ import { topicOf } from "../../common/api/log-description.js";
 import { seriesPerQueue } from "../../observability/bounded-gauges.js";
 import type { Replica } from "../../replica/replica.js";
 import { pageJobs } from "../../state-machine/queues/job-pages.js";
-import { queueCountMax, workerCountMax } from "../../state-machine/queues/queue-table.js";
-import type { Queue } from "../../state-machine/queues/queue-table.js";
-import { bytesOf, scheduleBytesMax, scheduleCountMax } from "../../state-machine/schedule-table.js";
+import { queueCountMax, workerCountMax } from "../../state-machine/queues/table.js";
+import type { Queue } from "../../state-machine/queues/table.js";
+import {
+  bytesOf,
+  scheduleBytesMax,
+  scheduleCountMax,
+} from "../../state-machine/queues/schedule-table.js";
 import { unfinishedMax } from "../cleaning/cleaning.js";
 import { cursorCountMax } from "../cursors/cursors.js";
-import type { GroupUsage } from "../cursors/group-members.js";
+import type { GroupUsage } from "../kafka/group-members.js";
 import { defaultPagesMax } from "../queues/parking.js";
 import type { QueueLimits } from "../queues/parking.js";
 import { bytesMax as progressBytesMax } from "../queues/progress.js";

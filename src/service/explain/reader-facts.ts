@@ -7,15 +7,15 @@
 import { lostCountOf } from "../../common/api/concerns.js";
 import type { WatchedQueue } from "../../common/api/concerns.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
-import type { QueueStatus } from "../../common/api/queues.js";
-import { queuesOnFirstPartition } from "../../common/api/topics.js";
+import type { QueueStatus } from "../../common/api/queues/queues.js";
+import { queuesOnFirstPartition } from "../../common/api/kafka/topics.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
-import { committerOf } from "../cursors/group-names.js";
+import { committerOf } from "../kafka/group-names.js";
 import { unreadAt } from "../cursors/unread.js";
 import type { QueueProblem, Queues } from "../queues/queues.js";
-import type { LateSchedule, Schedules } from "../schedules/schedules.js";
+import type { LateSchedule, Schedules } from "../queues/schedules/schedules.js";
 import { waitFor } from "../waiting.js";
 
 /** The waiting jobs are counted in this many queues: those that have the most. */

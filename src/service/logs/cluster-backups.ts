@@ -7,7 +7,7 @@
  */
 import { unlessAborted } from "../../common/abort.js";
 import { lossAdvice } from "../../common/api/damage.js";
-import { settingsInFormat } from "../../common/api/queue-settings.js";
+import { settingsInFormat } from "../../common/api/queues/settings.js";
 import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -20,7 +20,7 @@ import {
   withOlderQueues,
   withoutEvents,
   withoutPriorities,
-} from "../../state-machine/queues/queue-table.js";
+} from "../../state-machine/queues/table.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";

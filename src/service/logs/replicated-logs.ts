@@ -33,8 +33,8 @@ import type {
   PutLog,
 } from "../api.js";
 import { confirmLead, holdingPermit, leaderHint, noLeaderError, notApplied } from "../leader.js";
-import { AtomicAppends } from "../records/atomic-appends.js";
-import { KeyGuard } from "../records/key-guard.js";
+import { AtomicAppends } from "../transactions/atomic-appends.js";
+import { KeyGuard } from "../keys/guard.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
 import { SeriesAppends } from "../records/series-appends.js";
 import type { ReplicatedLogParts } from "../records/log-handle.js";

@@ -11,8 +11,8 @@
  * A last attempt goes only to a call that has just arrived.
  * Tested in `test/unit/service/queues/attempts.test.ts`: "a job that is taken ahead: %s".
  */
-import { jobErrorBytesMax } from "../../common/api/job-error.js";
-import type * as api from "../../common/api/queues.js";
+import { jobErrorBytesMax } from "../../common/api/queues/job-error.js";
+import type * as api from "../../common/api/queues/queues.js";
 import type { Random } from "../../common/random.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { crashError, expiryError } from "./crashes.js";

@@ -2,11 +2,11 @@
  * Validates queue requests, for all protocols. Each function throws a ProglogError
  * `invalid-request` that names the field.
  */
-import { progressText } from "../../common/api/job-options.js";
-import type * as api from "../../common/api/queues.js";
-import { checkQueueSetting, queueSettings } from "../../common/api/queue-settings.js";
-import type { QueueSettingName } from "../../common/api/queue-settings.js";
-import { checkErrorText, checkHolder, checkRange } from "../../common/api/queues.js";
+import { progressText } from "../../common/api/queues/job-options.js";
+import type * as api from "../../common/api/queues/queues.js";
+import { checkQueueSetting, queueSettings } from "../../common/api/queues/settings.js";
+import type { QueueSettingName } from "../../common/api/queues/settings.js";
+import { checkErrorText, checkHolder, checkRange } from "../../common/api/queues/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { isCount } from "../../storage/checkpoint/rows.js";
 

@@ -2,8 +2,8 @@
  * Counts a queue's jobs by state, from the queue table and the current leases. It keeps no state
  * between calls, so inspecting a queue never changes which job is next.
  */
-import type { QueueCounts } from "../../common/api/queues.js";
-import type { Queue } from "../../state-machine/queues/queue-table.js";
+import type { QueueCounts } from "../../common/api/queues/queues.js";
+import type { Queue } from "../../state-machine/queues/table.js";
 import { jobOf } from "./job-records.js";
 import type { ParkingParts } from "./parking.js";
 

@@ -7,8 +7,8 @@
  * Tested in `test/unit/service/queues/clock-and-lease-faults.test.ts`: "a leader that is cut off
  * neither grants nor renews a lease".
  */
-import { progressText } from "../../common/api/job-options.js";
-import type * as api from "../../common/api/queues.js";
+import { progressText } from "../../common/api/queues/job-options.js";
+import type * as api from "../../common/api/queues/queues.js";
 import { present } from "../../common/assert.js";
 import { nextTurn } from "../../common/callbacks.js";
 import type { Clock, Timer } from "../../common/clock.js";
@@ -20,7 +20,7 @@ import { callWork } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import { jobError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import type { Queue, QueueChange } from "../../state-machine/queues/queue-table.js";
+import type { Queue, QueueChange } from "../../state-machine/queues/table.js";
 import type { WaitLimits } from "../waiting.js";
 import { waitForCall } from "../waiting.js";
 import type { Attempt, Failure } from "./attempts.js";

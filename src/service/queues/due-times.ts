@@ -11,7 +11,7 @@
  */
 import { present } from "../../common/assert.js";
 import { pageOf } from "../../state-machine/queues/job-pages.js";
-import type { Queue } from "../../state-machine/queues/queue-table.js";
+import type { Queue } from "../../state-machine/queues/table.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { Heap } from "../heap.js";
 import { JobValues } from "./job-values.js";

@@ -7,10 +7,10 @@
  * Tested in `test/unit/service/queues/events.test.ts`: "an erased job leaves no key behind
  * (events on: %s)".
  */
-import { jobErrorBytesMax } from "../../common/api/job-error.js";
+import { jobErrorBytesMax } from "../../common/api/queues/job-error.js";
 import { eventLogFor } from "../../state-machine/queues/events.js";
 import type { EventsFault } from "../../state-machine/queues/events.js";
-import type { AttemptFacts, JobStep, WithFacts } from "../../state-machine/queues/queue-table.js";
+import type { AttemptFacts, JobStep, WithFacts } from "../../state-machine/queues/table.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Failure } from "./attempts.js";
 import type { BacklogParts } from "./backlog.js";

@@ -2,9 +2,9 @@
  * Finds the events of one job, a page at a time.
  * They have the key and the header of a result, so the search for results finds them too.
  */
-import { eventIn } from "../../common/api/job-events.js";
-import type { HistoryPage, JobEvent } from "../../common/api/job-events.js";
-import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
+import { eventIn } from "../../common/api/queues/job-events.js";
+import type { HistoryPage, JobEvent } from "../../common/api/queues/job-events.js";
+import type { FoundResult, ResultRequest } from "../../common/api/queues/job-results.js";
 import type { Clock } from "../../common/clock.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import type { LogService } from "../api.js";

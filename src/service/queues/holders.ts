@@ -12,7 +12,7 @@
  */
 import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
-import { workerCountMax } from "../../state-machine/queues/queue-table.js";
+import { workerCountMax } from "../../state-machine/queues/table.js";
 import type { BacklogParts } from "./backlog.js";
 import { hashOf } from "./job-keys.js";
 import type { Lease, LeaseName, Worker } from "./leases.js";

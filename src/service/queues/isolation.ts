@@ -8,7 +8,7 @@
  * There are no notifications. A waiting queue polls, and its reservation expires if it stops.
  */
 import type { Clock } from "../../common/clock.js";
-import type { Queue } from "../../state-machine/queues/queue-table.js";
+import type { Queue } from "../../state-machine/queues/table.js";
 import type { Backlog } from "./backlog.js";
 import type { Lease, Worker } from "./leases.js";
 import type { Processes, Reservation } from "./processes.js";

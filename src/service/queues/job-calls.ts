@@ -2,7 +2,7 @@
  * Implements the calls that find, list and change jobs. The caller has validated the request, and
  * has found the queue on the leader (queues.ts).
  */
-import type * as api from "../../common/api/queues.js";
+import type * as api from "../../common/api/queues/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { recordBytes } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";

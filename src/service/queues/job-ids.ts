@@ -4,9 +4,9 @@
  */
 import { rawKeyOf } from "../../common/record.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
-import type { JobIds } from "../records/key-guard.js";
-import { requireKeys } from "../records/key-guard.js";
-import { stillIndexing } from "../records/newest-of-key.js";
+import type { JobIds } from "../keys/guard.js";
+import { requireKeys } from "../keys/guard.js";
+import { stillIndexing } from "../keys/newest-of-key.js";
 import { waitFor } from "../waiting.js";
 import type { Dispatcher } from "./dispatcher.js";
 import { isJob, jobOf } from "./job-records.js";

@@ -7,9 +7,9 @@
  * event loop, so nobody keeps one.
  * Asserted in `#load`.
  */
-import { ruleHeaders } from "../../common/api/job-options.js";
-import { delayHeaders } from "../../common/api/queues.js";
-import { erasedHeader, removedHeader } from "../../common/api/removal.js";
+import { ruleHeaders } from "../../common/api/queues/job-options.js";
+import { delayHeaders } from "../../common/api/queues/queues.js";
+import { erasedHeader, removedHeader } from "../../common/api/cleaning/removal.js";
 import { assert, present } from "../../common/assert.js";
 import { formatFor } from "../../common/formats.js";
 import type { RecordBatch } from "../../common/record.js";

@@ -2,9 +2,9 @@
  * Derives a job's initial state from its record: key hash, priority and due time. A job with an
  * invalid delay starts as dead, so that it doesn't block its queue.
  */
-import { ruleHeaders } from "../../common/api/job-options.js";
-import { delayHeaders, queueRanges } from "../../common/api/queues.js";
-import { isErasure, isStub } from "../../common/api/removal.js";
+import { ruleHeaders } from "../../common/api/queues/job-options.js";
+import { delayHeaders, queueRanges } from "../../common/api/queues/queues.js";
+import { isErasure, isStub } from "../../common/api/cleaning/removal.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import type { LogRecord } from "../../common/record.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";

@@ -2,8 +2,8 @@
  * The states of jobs as users see them (docs/internals/queues.md). They follow from what the table
  * stores, from the leader's leases, and from the time.
  */
-import { errorMentions } from "../../common/api/job-error.js";
-import type * as api from "../../common/api/queues.js";
+import { errorMentions } from "../../common/api/queues/job-error.js";
+import type * as api from "../../common/api/queues/queues.js";
 import { stateAt } from "../../state-machine/queues/job-pages.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Dispatcher } from "./dispatcher.js";

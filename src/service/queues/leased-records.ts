@@ -2,8 +2,8 @@
  * Reads the records of leased jobs, and copies each job's own options to its lease. It never waits
  * long for the bucket, because leases expire meanwhile.
  */
-import { rulesOf } from "../../common/api/job-options.js";
-import type { LeasedJob } from "../../common/api/queues.js";
+import { rulesOf } from "../../common/api/queues/job-options.js";
+import type { LeasedJob } from "../../common/api/queues/queues.js";
 import { present } from "../../common/assert.js";
 import type { LogRecord } from "../../common/record.js";
 import { recordBytes } from "../../common/record.js";

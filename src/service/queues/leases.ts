@@ -5,8 +5,8 @@
  * A lease's `text` is the token that the worker holds. It has everything that a new leader needs to
  * adopt the lease. Callers must treat it as opaque.
  */
-import type { JobRules } from "../../common/api/job-options.js";
-import type { AttemptFacts, JobStep } from "../../state-machine/queues/queue-table.js";
+import type { JobRules } from "../../common/api/queues/job-options.js";
+import type { AttemptFacts, JobStep } from "../../state-machine/queues/table.js";
 import type { MachineState } from "../../state-machine/state-machine.js";
 import type { KeyId } from "./job-keys.js";
 import type { TenantId } from "./tenant-ids.js";

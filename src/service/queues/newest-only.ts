@@ -10,7 +10,7 @@
 import { ProglogError } from "../../common/errors.js";
 import { rawKeyOf } from "../../common/record.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
-import { keepsKeys } from "../records/key-guard.js";
+import { keepsKeys } from "../keys/guard.js";
 import type { Backlog, BacklogParts } from "./backlog.js";
 import { noKey } from "./job-keys.js";
 import { changeJobsMax } from "./parking.js";

@@ -6,7 +6,7 @@
 import { formatFor } from "../../common/formats.js";
 import type { Replica } from "../../replica/replica.js";
 import { olderJob, pageOf } from "../../state-machine/queues/job-pages.js";
-import type { Queue, QueueChange } from "../../state-machine/queues/queue-table.js";
+import type { Queue, QueueChange } from "../../state-machine/queues/table.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Block, JobIndex } from "./job-index.js";
 import { endOf } from "./job-index.js";

@@ -7,16 +7,16 @@
  * Asserted in `constructor`. Tested in `test/unit/service/queues/monitoring.test.ts`: "a new leader
  * starts many queues in several turns, and lists them all".
  */
-import type { HistoryPage, HistoryRequest } from "../../common/api/job-events.js";
-import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
+import type { HistoryPage, HistoryRequest } from "../../common/api/queues/job-events.js";
+import type { FoundResult, ResultRequest } from "../../common/api/queues/job-results.js";
 import {
   formatForQueue,
   newerQueueDefaults,
   queueDefaults,
   settingsInFormat,
-} from "../../common/api/queue-settings.js";
-import type * as api from "../../common/api/queues.js";
-import { checkHolder, checkRange } from "../../common/api/queues.js";
+} from "../../common/api/queues/settings.js";
+import type * as api from "../../common/api/queues/queues.js";
+import { checkHolder, checkRange } from "../../common/api/queues/queues.js";
 import { assert } from "../../common/assert.js";
 import { nextTurn } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
@@ -25,14 +25,14 @@ import { Semaphore } from "../../common/semaphore.js";
 import type { Logger } from "../../observability/logger.js";
 import { jobError, refusalError, stopping, unknownLog } from "../../replica/refusals.js";
 import { eventLogsIn } from "../../state-machine/queues/events.js";
-import type { JobStep, Queue, QueueChange } from "../../state-machine/queues/queue-table.js";
-import { queueCountMax } from "../../state-machine/queues/queue-table.js";
+import type { JobStep, Queue, QueueChange } from "../../state-machine/queues/table.js";
+import { queueCountMax } from "../../state-machine/queues/table.js";
 import { noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
-import { requireKeys } from "../records/key-guard.js";
-import type { JobIds } from "../records/key-guard.js";
+import { requireKeys } from "../keys/guard.js";
+import type { JobIds } from "../keys/guard.js";
 import { waitFor, waitForCall } from "../waiting.js";
 import {
   checkChange,

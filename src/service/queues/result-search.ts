@@ -9,9 +9,9 @@
  * Invariant: a search never skips its result, because a range of a log can only lose records.
  * Tested in `test/unit/service/queues/result-search.test.ts`: "finds results in any order".
  */
-import { eventIn } from "../../common/api/job-events.js";
-import { resultHeader } from "../../common/api/job-results.js";
-import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
+import { eventIn } from "../../common/api/queues/job-events.js";
+import { resultHeader } from "../../common/api/queues/job-results.js";
+import type { FoundResult, ResultRequest } from "../../common/api/queues/job-results.js";
 import type { Clock } from "../../common/clock.js";
 import { batchWork, decodeBatch } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";

@@ -10,7 +10,7 @@
  * Invariant: the table never has fewer starts than the last period has had.
  * Asserted in `started`.
  */
-import { newerQueueDefaults } from "../../common/api/queue-settings.js";
+import { newerQueueDefaults } from "../../common/api/queues/settings.js";
 import { assert, present } from "../../common/assert.js";
 import type { EarlierStarts } from "../../storage/checkpoint/rows.js";
 import type { BacklogParts } from "./backlog.js";

@@ -37,7 +37,7 @@ import {
   timeoutOf,
 } from "./append-checks.js";
 import { checkDuplicate } from "./duplicate-check.js";
-import { keepsKeys, KeyGuard } from "./key-guard.js";
+import { keepsKeys, KeyGuard } from "../keys/guard.js";
 import { decidedOutcome, knownOutcome } from "./outcome.js";
 import { addStages, appendAttributes } from "./record-span.js";
 import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";

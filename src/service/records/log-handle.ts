@@ -4,19 +4,19 @@
  * If this node doesn't know the log, the log may have been deleted, or this node may not have
  * applied its creation yet. So the handle checks with the leader before it reports `unknown-log`.
  */
-import type { JobFinish } from "../../common/api/queues.js";
+import type { JobFinish } from "../../common/api/queues/queues.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Span } from "../../observability/tracing.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import type { JobStep } from "../../state-machine/queues/queue-table.js";
+import type { JobStep } from "../../state-machine/queues/table.js";
 import type { CommitLog } from "../../storage/commit-log/commit-log.js";
 import type { DamageError } from "../../storage/damage.js";
 import type { ReadOptions } from "../api.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { waitFor } from "../waiting.js";
-import type { JobIds, KeyGuard } from "./key-guard.js";
+import type { JobIds, KeyGuard } from "../keys/guard.js";
 import { readAttributes } from "./record-span.js";
 
 export interface ReplicatedLogOptions {

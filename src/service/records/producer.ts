@@ -5,7 +5,7 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { producerIdBytesMax } from "../../state-machine/command.js";
-import { epochOf, epochSequences, wrapSequence } from "../../state-machine/kafka-sequences.js";
+import { epochOf, epochSequences, wrapSequence } from "../../state-machine/kafka/sequences.js";
 import { gaplessPrefix, keyPrefix } from "../../state-machine/producers.js";
 import type { ProducerSequence } from "../../state-machine/producers.js";
 

@@ -19,7 +19,7 @@ import { cutOut } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService, StreamRequest } from "../api.js";
 import type { LogFields } from "../log-sources.js";
-import { KeyTails } from "./key-tails.js";
+import { KeyTails } from "../keys/tails.js";
 
 /** After a round, a tail pauses for this multiple of the round's duration. */
 const restFactor = 4;

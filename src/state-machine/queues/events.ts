@@ -8,14 +8,14 @@
  * that job.
  * Tested in `test/unit/service/queues/events.test.ts`: "a repeated end has no second event".
  */
-import { jobErrorOf } from "../../common/api/job-error.js";
-import type { JobEvent } from "../../common/api/job-events.js";
-import { resultHeader } from "../../common/api/job-results.js";
+import { jobErrorOf } from "../../common/api/queues/job-error.js";
+import type { JobEvent } from "../../common/api/queues/job-events.js";
+import { resultHeader } from "../../common/api/queues/job-results.js";
 import { formatFor } from "../../common/formats.js";
 import { writeRecord } from "../../common/record.js";
-import type { CleaningTable } from "../cleaning-table.js";
+import type { CleaningTable } from "../cleaning/table.js";
 import type { LogTable } from "../log-table.js";
-import type { AttemptEnd, Queue, QueueTable } from "./queue-table.js";
+import type { AttemptEnd, Queue, QueueTable } from "./table.js";
 
 /**
  * Replaces the error text in an event that lacks the job's key. Erasures find events by key, so

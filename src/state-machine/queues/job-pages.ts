@@ -10,7 +10,7 @@
  * Invariants: the job at `floor` is open, or doesn't exist yet. No bit below `floor` is set, and no
  * page is empty, so that all nodes have the same rows. A captured page is never changed in place.
  */
-import { JobPage, pageJobs, stateAt } from "../../storage/checkpoint/job-page.js";
+import { JobPage, pageJobs, stateAt } from "../../storage/queues/job-page.js";
 import type { JobPageRow, ParkedJob } from "../../storage/checkpoint/rows.js";
 import { SortedPairs } from "./sorted-pairs.js";
 

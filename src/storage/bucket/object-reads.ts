@@ -15,7 +15,7 @@ import type {
   RemoteIndex,
   RemoteSegments,
   StoredRef,
-} from "../commit-log/eviction/remote-segments.js";
+} from "../commit-log/bucket/remote-segments.js";
 import { DamageError } from "../damage.js";
 import type { StoredBytes } from "../commit-log/segment-bytes.js";
 import type { ByteRange } from "./bucket.js";

@@ -4,7 +4,7 @@
  * Invariant: ranges of an object don't overlap. The space in use exceeds the limit only for a
  * single read that is larger than the cache, or that would otherwise never get space.
  */
-import type { RemoteIndex } from "../commit-log/eviction/remote-segments.js";
+import type { RemoteIndex } from "../commit-log/bucket/remote-segments.js";
 import type { SequentialRead, Span } from "./sequential-reads.js";
 
 export interface CachedRange extends Span {

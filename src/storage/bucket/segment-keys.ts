@@ -15,7 +15,7 @@ import { crc32 } from "node:zlib";
 
 import { eachKeySpan, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import type { StoredRef } from "../commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
 import { DamageError } from "../damage.js";
 import type { KeyRow } from "../keys/key-rows.js";
 import { narrowKeys, wideKeys } from "../keys/key-width.js";

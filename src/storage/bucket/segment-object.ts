@@ -13,10 +13,10 @@
 import { crc32 } from "node:zlib";
 
 import { present } from "../../common/assert.js";
-import { batchesIn } from "../commit-log/compacted-frames.js";
+import { batchesIn } from "../commit-log/cleaning/compacted-frames.js";
 import { writeCompressed } from "../commit-log/compressed-file.js";
 import type { CompressBlocks } from "../commit-log/compressed-file.js";
-import type { RemoteIndex, TimeMark } from "../commit-log/eviction/remote-segments.js";
+import type { RemoteIndex, TimeMark } from "../commit-log/bucket/remote-segments.js";
 import type { StoredSegment } from "../commit-log/segment-ref.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { SparseIndex } from "../commit-log/sparse-index.js";

@@ -3,7 +3,7 @@
  * one file, so a read doesn't say who makes it.
  */
 import type { Clock } from "../../common/clock.js";
-import type { StoredRef } from "../commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
 
 /** The bytes from `from` to just before `to`. */
 export interface Span {

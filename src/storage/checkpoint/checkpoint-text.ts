@@ -17,7 +17,7 @@ import { parseJson } from "../../common/text/parse-json.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { formatOf, formatVersionMax, fromStored, storedRef } from "./checkpoint.js";
 import type { Checkpoint, Floors, NamedLogs, StoredCheckpoint } from "./checkpoint.js";
-import { packed } from "./job-page.js";
+import { packed } from "../queues/job-page.js";
 import { isCount, isText, jsonOf, noRows, rowCodecs } from "./rows.js";
 import type { ProducerRow } from "./rows.js";
 

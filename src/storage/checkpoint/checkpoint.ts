@@ -148,7 +148,7 @@ export interface BucketNotes {
 }
 
 /**
- * What the cluster has in its bucket, beside segments (state-machine/bucket-table.ts, format 4).
+ * What the cluster has in its bucket, beside segments (state-machine/bucket/table.ts, format 4).
  */
 export interface BucketState {
   /** Missing after a restore or a recovery, until a leader has used its bucket. */

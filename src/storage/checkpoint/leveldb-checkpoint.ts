@@ -37,7 +37,7 @@ import type {
   NamedLogs,
   StoredCheckpoint,
 } from "./checkpoint.js";
-import { packed } from "./job-page.js";
+import { packed } from "../queues/job-page.js";
 import { RowChanges } from "./row-changes.js";
 import type { RowList } from "./row-changes.js";
 import { compareProducers, digits, jobPageCodec, jsonOf, noRows, rowCodecs } from "./rows.js";

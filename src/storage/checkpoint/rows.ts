@@ -4,10 +4,10 @@
  *
  * Invariant: a row is never changed in place.
  */
-import type { JobOutcome, QueueSettings } from "../../common/api/queues.js";
-import type { ScheduleRule } from "../../common/api/schedules.js";
+import type { JobOutcome, QueueSettings } from "../../common/api/queues/queues.js";
+import type { ScheduleRule } from "../../common/api/queues/schedules.js";
 
-/** A cursor (state-machine/cursor-table.ts). */
+/** A cursor (state-machine/cursors/table.ts). */
 export interface CursorRow {
   /** Its number, which is never used again. */
   readonly cursor: number;
@@ -85,7 +85,7 @@ export interface IdempotencyPageRow {
   readonly appends: string;
 }
 
-/** A work queue (state-machine/queues/queue-table.ts). */
+/** A work queue (state-machine/queues/table.ts). */
 export interface QueueRow {
   /** Its number, which is never used again. */
   readonly queue: number;
@@ -184,7 +184,7 @@ export interface JobPageRow {
   readonly delayed?: readonly number[];
 }
 
-/** A consumer group that has members (state-machine/group-table.ts, format 4). */
+/** A consumer group that has members (state-machine/kafka/group-table.ts, format 4). */
 export interface GroupRow {
   /** Written as the name of its cursors is, so it has no slash. */
   readonly group: string;
@@ -214,7 +214,7 @@ export interface GroupMemberRow {
   readonly assignment: string;
 }
 
-/** A schedule (state-machine/schedule-table.ts, format 4). */
+/** A schedule (state-machine/queues/schedule-table.ts, format 4). */
 export interface ScheduleRow {
   /** Its number, which is never used again. */
   readonly schedule: number;
@@ -228,7 +228,7 @@ export interface ScheduleRow {
   readonly last?: { readonly atMs: number; readonly offset: number } | undefined;
 }
 
-/** How far a log is compacted, and which tombstones are gone (state-machine/cleaning-table.ts). */
+/** How far a log is compacted, and which tombstones are gone (state-machine/cleaning/table.ts). */
 export interface CompactionRow {
   readonly log: number;
   /** Below this offset, compaction has left one record of each key. */
@@ -257,7 +257,7 @@ export interface ErasureRow {
   readonly purged?: { readonly index: number; readonly atMs: number };
 }
 
-/** An object in the bucket whose segment has left its log (state-machine/bucket-table.ts). */
+/** An object in the bucket whose segment has left its log (state-machine/bucket/table.ts). */
 export interface RetiredRow {
   readonly name: string;
   /** The entry that took it out, and that entry's time. */

@@ -34,10 +34,10 @@ import { DamageError, isRepairable } from "../damage.js";
 import { removeIfThere } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "../frame.js";
-import { emptyCompactedBody, spanMax } from "./compacted-frames.js";
+import { emptyCompactedBody, spanMax } from "./cleaning/compacted-frames.js";
 import type { CompressBlocks } from "./compressed-file.js";
-import { EvictedSegments } from "./eviction/evicted-segments.js";
-import type { RemoteSegments } from "./eviction/remote-segments.js";
+import { EvictedSegments } from "./bucket/evicted-segments.js";
+import type { RemoteSegments } from "./bucket/remote-segments.js";
 import { isRewrittenIn, segmentWith } from "./obsolete-files.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { restoreSegments } from "./restore-segments.js";
@@ -46,8 +46,8 @@ import { readableOf } from "./salvage.js";
 import { batchesOfSegment, SegmentReader, trimStart } from "./segment-reader.js";
 import { SegmentReplacer } from "./segment-replacement.js";
 import type { SegmentWriter } from "./segment-replacement.js";
-import { SegmentRewrites } from "./segment-rewrites.js";
-import type { Rewrite } from "./segment-rewrites.js";
+import { SegmentRewrites } from "./cleaning/segment-rewrites.js";
+import type { Rewrite } from "./cleaning/segment-rewrites.js";
 import {
   Segment,
   bytesIn,

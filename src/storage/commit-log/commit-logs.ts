@@ -29,7 +29,7 @@ import type { StoredSegment } from "./segment-ref.js";
 import { checkAtStart, checkFrames } from "./segment-check.js";
 import { addTail } from "./segment-tail.js";
 import type { SegmentTail } from "./segment-tail.js";
-import type { Rewrite } from "./segment-rewrites.js";
+import type { Rewrite } from "./cleaning/segment-rewrites.js";
 import {
   bytesIn,
   firstLocalIn,

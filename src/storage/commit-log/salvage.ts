@@ -12,7 +12,7 @@ import { holeOf } from "../../common/holes.js";
 import type { RecordBatch } from "../../common/record.js";
 import { isDamage } from "../damage.js";
 import { frameAlignmentBytes, frameBytesOf, isStoredBodyValid, readHeader } from "../frame.js";
-import { batchesIn, removedBy } from "./compacted-frames.js";
+import { batchesIn, removedBy } from "./cleaning/compacted-frames.js";
 import { blockBytes } from "./compressed-file.js";
 import { isFrameOf } from "./segment.js";
 import type { LocatedFrame, Segment, SegmentRef } from "./segment.js";

@@ -12,7 +12,7 @@ import { cutOut, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError, isDamage } from "../damage.js";
 import { pieceBytes } from "../record-cuts.js";
-import { batchesIn } from "./compacted-frames.js";
+import { batchesIn } from "./cleaning/compacted-frames.js";
 import { readPiece } from "./pieces/piece-reads.js";
 import { ordinalFrom } from "./segment.js";
 import type { Segment } from "./segment.js";

@@ -39,7 +39,7 @@ import type { FrameHeader } from "../frame.js";
 import type { PageCache } from "../page-cache.js";
 import { pieceBytes } from "../record-cuts.js";
 import { CompressedFile, isCompressed } from "./compressed-file.js";
-import type { RemoteSegments, StoredRef, TimeMark } from "./eviction/remote-segments.js";
+import type { RemoteSegments, StoredRef, TimeMark } from "./bucket/remote-segments.js";
 import { PieceFile } from "./pieces/piece-file.js";
 import { PieceTable, pieceIn } from "./pieces/piece-table.js";
 import type { AddedFrame, Piece } from "./pieces/piece-table.js";

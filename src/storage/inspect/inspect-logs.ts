@@ -7,7 +7,7 @@ import { crc32 } from "node:zlib";
 import { emptyCheckpoint } from "../checkpoint/checkpoint.js";
 import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
 import { isRewrittenIn } from "../commit-log/obsolete-files.js";
-import type { StoredRef } from "../commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
 import {
   Segment,
   indexName,

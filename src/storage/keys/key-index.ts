@@ -8,7 +8,7 @@
  *
  * Invariant: the runs and the keys in memory cover consecutive offsets, up to `to`.
  */
-import type { KeyMatch } from "../../common/api/keys.js";
+import type { KeyMatch } from "../../common/api/keys/keys.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Semaphore } from "../../common/semaphore.js";
 import type { WorkBudget } from "../../common/work-budget.js";

@@ -5,7 +5,7 @@
 import { cutOut, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { ReadKeyBytes } from "../bucket/segment-keys.js";
-import type { StoredRef } from "../commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { DamageError } from "../damage.js";
 import { removeIfThere } from "../disk/disk.js";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { jobStates } from "../../../src/common/api/queues.js";
+import { jobStates } from "../../../src/common/api/queues/queues.js";
 import { read } from "../../repo/tidy/tree.js";
 import { skipWithout } from "../../support/needs.js";
 import { promtool, whyNoPrometheus } from "./promtool.js";

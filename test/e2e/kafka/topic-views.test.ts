@@ -5,9 +5,9 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { TopicCalls } from "../../../src/client/core/topics.js";
+import { TopicCalls } from "../../../src/client/core/kafka/topics.js";
 import { HttpClient } from "../../../src/client/http.js";
-import type { GroupDescription } from "../../../src/common/api/topics.js";
+import type { GroupDescription } from "../../../src/common/api/kafka/topics.js";
 import { GatewayProcess } from "../../support/cluster/gateway-process.js";
 import type { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";

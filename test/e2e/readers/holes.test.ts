@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { isStub } from "../../../src/common/api/removal.js";
+import { isStub } from "../../../src/common/api/cleaning/removal.js";
 import { decodeBatch } from "../../../src/common/record.js";
 import { Client } from "../../../src/index.js";
 import { GatewayProcess } from "../../support/cluster/gateway-process.js";

@@ -57,7 +57,7 @@ const http = (...names: string[]): number[] => of("http/options", ...names);
 const rpc = (...names: string[]): number[] => of("rpc/options", ...names);
 const groups = (...names: string[]): number[] => of("kafka/groups/coordinator", ...names);
 const kafka = (...names: string[]): number[] => of("kafka/connection", ...names);
-const queueTable = "state-machine/queues/queue-table";
+const queueTable = "state-machine/queues/table";
 const kafkaShared = memoryFor("kafka", {});
 const [kafkaProduce = 0] = of("kafka/listener", "produceBytesMax");
 const u16Max = after("common/record", "u16Max = ");
@@ -67,18 +67,18 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "cursors, ": of("service/cursors/cursors", "cursorCountMax"),
   queues: of(queueTable, "queueCountMax"),
   workers: of(queueTable, "workerCountMax"),
-  schedules: of("state-machine/schedule-table", "scheduleCountMax"),
-  "the records of all schedules": of("state-machine/schedule-table", "scheduleBytesMax"),
+  schedules: of("state-machine/queues/schedule-table", "scheduleCountMax"),
+  "the records of all schedules": of("state-machine/queues/schedule-table", "scheduleBytesMax"),
   "erasures that aren't": of("service/cleaning/cleaning", "unfinishedMax"),
-  "erasures that are done": of("state-machine/cleaning-table", "doneCountMax"),
+  "erasures that are done": of("state-machine/cleaning/table", "doneCountMax"),
 
   "a batch": [appendBytesMax(options)],
   "bytes of a key, ": [u16Max],
-  "keys in": of("common/api/keys", "keyConditionsMax"),
-  "parts of an atomic": of("common/api/atomic", "atomicPartsMax"),
+  "keys in": of("common/api/keys/keys", "keyConditionsMax"),
+  "parts of an atomic": of("common/api/transactions/atomic", "atomicPartsMax"),
   characters: [after("service/logs/replicated-logs", "namePattern = .*\\{1,")],
-  "a schedule's record": of("service/schedules/schedules", "recordBytesMax"),
-  "bytes of a text": of("common/api/keys", "containsBytesMax"),
+  "a schedule's record": of("service/queues/schedules/schedules", "recordBytesMax"),
+  "bytes of a text": of("common/api/keys/keys", "containsBytesMax"),
 
   "appends of a producer": of("state-machine/producer-list", "appendCountMax"),
   "producers with": of("state-machine/producers", "producerCountMax"),
@@ -89,15 +89,15 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "jobs that are": of("service/queues/queues", "parkedMax"),
   "jobs that finish": [
     after("service/queues/parking", "defaultPagesMax = ") *
-      after("storage/checkpoint/job-page", "pageJobs = "),
+      after("storage/queues/job-page", "pageJobs = "),
   ],
   "jobs that the leader": of("service/queues/queues", "aheadMax"),
   "waiting [tenants]": [
     after("service/queues/queues", "aheadMax: ") / after("service/queues/queues", "aheadMax / "),
   ],
-  "a job's progress": of("common/api/job-options", "progressBytesMax"),
+  "a job's progress": of("common/api/queues/job-options", "progressBytesMax"),
   "the progress of": of("service/queues/progress", "bytesMax"),
-  "a job's error": of("common/api/job-error", "jobErrorBytesMax"),
+  "a job's error": of("common/api/queues/job-error", "jobErrorBytesMax"),
   "delayed, dead": of(queueTable, "longErrorsMax"),
 
   "appends that wait for [extra": of("replica/options", "copyWaitsMax"),
@@ -146,7 +146,7 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "members of a group": groups("membersMax"),
   "metadata of a member": of("kafka/groups/member", "metadataBytesMax"),
   "metadata of all members": groups("bytesMax"),
-  "metadata of an offset": of("service/cursors/group-offsets", "noteBytesMax"),
+  "metadata of an offset": of("service/kafka/group-offsets", "noteBytesMax"),
   "records in an answer": of("kafka/records/fetch", "answerBytesMax"),
   "requests under way": kafka("underwayMax"),
   "all large Produce requests": [kafkaShared / 2 + kafkaProduce],

@@ -17,7 +17,7 @@ const matchedTexts: [reader: string, file: string, sources: string[]][] = [
   ],
   [
     'gRPC callers read "state must be dead or" as an unknown state of jobs',
-    "wire/queues.ts",
+    "wire/queues/queues.ts",
     ['`${field} must be ${words.join(" or ")}', '"state", "dead", '],
   ],
   [
@@ -27,7 +27,7 @@ const matchedTexts: [reader: string, file: string, sources: string[]][] = [
   ],
   [
     'proglog schedules turns a leading "cron" or "timeZone" into its flag',
-    "service/schedules/rules.ts",
+    "service/queues/schedules/rules.ts",
     ["'cron must", "`cron is", '"cron matches', '"timeZone needs', "'timeZone must"],
   ],
   [
@@ -45,7 +45,7 @@ const matchedTexts: [reader: string, file: string, sources: string[]][] = [
   ],
   [
     "clients and nodes split a job's stored error into message and details",
-    "common/api/job-error.ts",
+    "common/api/queues/job-error.ts",
     [String.raw`"\n--\n"`],
   ],
   [

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 
 import { filesUnder, read } from "./tree.js";
 
-const stated = ["queues", "cleaning", "schedules", "bucket"]
+const stated = ["queues", "cleaning", "bucket"]
   .flatMap((folder) => filesUnder(`src/service/${folder}`))
   .flatMap((path) => {
     const paragraph = / \* Invariants?:.*?\n \*[/\n]/s.exec(read(path))?.[0];

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 
 import { codeIn, rowsUnder } from "../docs/tables.js";
-import { findForbiddenImports, findCycles, layers } from "./layers.js";
+import { findForbiddenImports, findCycles, findFeatureImports, layers } from "./layers.js";
 import { filesUnder, read } from "./tree.js";
 
 const files = filesUnder("src")
@@ -12,6 +12,12 @@ const files = filesUnder("src")
 describe("src", () => {
   test("imports only lower layers", () => {
     expect(findForbiddenImports(files)).toEqual([]);
+  });
+
+  test("imports features into the core only where feature-imports.txt allows it", () => {
+    const allowed = read("test/repo/tidy/feature-imports.txt").match(/^src.*/gm);
+    const advice = "Move new code into its feature's folder, and delete what is no longer imported";
+    expect(findFeatureImports(files).sort(), advice).toEqual(allowed);
   });
 
   test("has no import cycles", () => {
@@ -53,6 +59,12 @@ describe("the check", () => {
     ["a file directly under src", "src/index.ts", 'export { x } from "./agent/x.js";'],
   ])("allows %s", (_what, path, text) => {
     expect(findForbiddenImports([{ path, text }])).toEqual([]);
+  });
+
+  test("reports the features that the core imports, but not those that features import", () => {
+    const core = { path: "src/http/a.ts", text: 'import "./queues/b.js"; import "./keys.js";' };
+    const feature = { path: "src/http/queues/b.ts", text: 'import "../keys/c.js";' };
+    expect(findFeatureImports([core, feature])).toEqual(["src/http/a.ts: queues"]);
   });
 
   test("rejects a module without a layer", () => {

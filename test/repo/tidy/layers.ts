@@ -220,6 +220,22 @@ export function findForbiddenImports(files: readonly SourceFile[]): string[] {
   return findings;
 }
 
+/** A feature has a folder of its name in each module that it touches. All other files are the core. */
+function featureOf(path: string): string | undefined {
+  return /\/(queues|kafka|bucket|keys|cleaning|transactions|cursors)\//.exec(path)?.[1];
+}
+
+/** Returns a line such as `src/a.ts: keys queues` for each file of the core that imports features. */
+export function findFeatureImports(files: readonly SourceFile[]): string[] {
+  const core = files.filter(({ path }) => featureOf(path) === undefined);
+  return core.flatMap((file) => {
+    const features = importsOf(file)
+      .filter((specifier) => specifier.startsWith("."))
+      .flatMap((specifier) => featureOf(targetOf(file.path, specifier)) ?? []);
+    return features.length === 0 ? [] : `${file.path}: ${[...new Set(features)].sort().join(" ")}`;
+  });
+}
+
 /** Returns every import cycle between files as `a -> b -> a`. Type imports count too. */
 export function findCycles(files: readonly SourceFile[]): string[] {
   const edges = new Map(

@@ -1,7 +1,7 @@
 /** A program that keeps a cluster uploading, after the programs of the model have ended. */
 import { InternalClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
-import type { AcceptDamageOptions } from "../../../src/client/core/keys/damage.js";
+import type { AcceptDamageOptions } from "../../../src/client/core/damage.js";
 import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.js";
 import type { DamageReport } from "../../../src/common/api/damage.js";
 import { sleep } from "../../../src/common/clock.js";

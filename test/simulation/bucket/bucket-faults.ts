@@ -5,7 +5,7 @@
 import { allSegments, isLocal } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { BucketRequest, BucketVerdict } from "../../../src/testing/simulated/bucket.js";
+import type { BucketRequest, BucketVerdict } from "../../../src/testing/bucket/simulated-bucket.js";
 import type { World } from "../world.js";
 import type { BucketPlan } from "./plan.js";
 import type { SharedStore } from "./shared-store.js";

@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 
 import type { BaseRow } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";
-import type { SimulatedStore } from "../../../src/testing/simulated/bucket.js";
+import type { SimulatedStore } from "../../../src/testing/bucket/simulated-bucket.js";
 import { plainOf } from "../durable-image.js";
 
 export function baseFolderOf({ index, term }: BaseRow): string {

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from "node:util";
 import { decodeBatch } from "../../../src/common/record.js";
 import type { RecordBatch } from "../../../src/common/record.js";
 import type { Checkpoint, LogState } from "../../../src/storage/checkpoint/checkpoint.js";
-import { batchesIn } from "../../../src/storage/commit-log/compacted-frames.js";
+import { batchesIn } from "../../../src/storage/commit-log/cleaning/compacted-frames.js";
 import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";
 import { frameBytesOf, readHeader } from "../../../src/storage/frame.js";
 import type { Ledger, TrueRecord } from "../model/ledger.js";

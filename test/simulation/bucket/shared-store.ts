@@ -5,8 +5,8 @@
 import type { Clock } from "../../../src/common/clock.js";
 import type { Bucket } from "../../../src/storage/bucket/bucket.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../src/testing/simulated/bucket.js";
-import type { BucketRequest, BucketVerdict } from "../../../src/testing/simulated/bucket.js";
+import { SimulatedStore } from "../../../src/testing/bucket/simulated-bucket.js";
+import type { BucketRequest, BucketVerdict } from "../../../src/testing/bucket/simulated-bucket.js";
 import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { World } from "../world.js";
 import type { ClusterObjects } from "./cluster-objects.js";

@@ -3,7 +3,7 @@
  * is refused only if the key has changed. `update` decides on all records of the key, and appends
  * at most one of its decisions.
  */
-import type { IfUnchanged } from "../../../src/client/core/options/key-options.js";
+import type { IfUnchanged } from "../../../src/client/core/keys/options.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { Call } from "./call.js";
 import type { Feature, Scene } from "./feature.js";

@@ -8,8 +8,8 @@
 import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { decodeBatch } from "../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
-import { CursorTable } from "../../../src/state-machine/cursor-table.js";
-import type { CursorAnswer, CursorChange } from "../../../src/state-machine/cursor-table.js";
+import { CursorTable } from "../../../src/state-machine/cursors/table.js";
+import type { CursorAnswer, CursorChange } from "../../../src/state-machine/cursors/table.js";
 import { StateMachine } from "../../../src/state-machine/state-machine.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";

@@ -1,7 +1,7 @@
 /** Planted bugs in what a restored or recovered cluster inherits. */
 import type { Mutant } from "./mutant.js";
 
-const schedules = "src/state-machine/schedule-table.ts";
+const schedules = "src/state-machine/queues/schedule-table.ts";
 const numbers = "src/restore/advance-counters.ts";
 
 export const restoreMutants: readonly Mutant[] = [

@@ -5,7 +5,7 @@
  */
 import type { NodeCore } from "../../../src/agent/node-core.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import type { KeyMatch } from "../../../src/common/api/keys.js";
+import type { KeyMatch } from "../../../src/common/api/keys/keys.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import type { FinalLog } from "../history/history.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";

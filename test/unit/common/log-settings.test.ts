@@ -14,7 +14,7 @@ import {
   settingsFromWire,
   settingsToWire,
 } from "../../../src/wire/logs.js";
-import { topicFromWire, topicToWire } from "../../../src/wire/topics.js";
+import { topicFromWire, topicToWire } from "../../../src/wire/kafka/topics.js";
 
 const all = Object.fromEntries(
   settingNames.map((name, at) => [name, logSettings[name].kind === "switch" || at + 1]),

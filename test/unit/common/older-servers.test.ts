@@ -5,12 +5,12 @@ import { ownApiVersion } from "../../../src/common/api/api-version.js";
 import { logSettings } from "../../../src/common/api/log-settings.js";
 import { sendUnlessOlder } from "../../../src/common/api/older-servers.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
-import { queueSettings } from "../../../src/common/api/queue-settings.js";
+import { queueSettings } from "../../../src/common/api/queues/settings.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { ErrorCode } from "../../../src/common/errors.js";
 import { suitsUnversionedServer } from "../../../src/common/api/release-probes.js";
 import { bindings } from "../../../src/wire/bindings.js";
-import { oneOf, selectionToWire } from "../../../src/wire/queues.js";
+import { oneOf, selectionToWire } from "../../../src/wire/queues/queues.js";
 import { manualHttp } from "../client/fetch/manual-http.js";
 
 const queue = { log: "jobs", name: "q" };

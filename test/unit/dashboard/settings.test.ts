@@ -1,7 +1,7 @@
 /** How the dashboard turns what is typed into a form into settings. */
 import { expect, test } from "vitest";
 
-import { newerQueueDefaults, queueDefaults } from "../../../src/common/api/queue-settings.js";
+import { newerQueueDefaults, queueDefaults } from "../../../src/common/api/queues/settings.js";
 import { changedSettings, logFields, queueFields } from "../../../src/dashboard/data/settings.js";
 
 const before = { retentionMs: 500, retentionBytes: 0, keys: false, attempts: 5 };

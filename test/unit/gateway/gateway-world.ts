@@ -9,8 +9,8 @@ import type {
   ClientChannels,
   NodeCalls,
 } from "../../../src/client/grpc/node-calls.js";
-import type { KeyCondition } from "../../../src/common/api/keys.js";
-import { matcherOf } from "../../../src/common/api/record-match.js";
+import type { KeyCondition } from "../../../src/common/api/keys/keys.js";
+import { matcherOf } from "../../../src/common/api/keys/record-match.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { LeaderHint } from "../../../src/common/errors.js";
 import { decodeRecord, encodeRecords } from "../../../src/common/record.js";
@@ -27,7 +27,7 @@ import type {
 } from "../../../src/service/api.js";
 import type { Explanation } from "../../../src/service/explain/types.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
-import { progressTo } from "../../../src/service/records/match-reader.js";
+import { progressTo } from "../../../src/service/keys/match-reader.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
 import { answering } from "../service/calls.js";
 import type { Answers } from "../service/calls.js";

@@ -12,7 +12,7 @@ import { describe, expect, test } from "vitest";
 
 import { assetsModule } from "../../../scripts/codegen/dashboard.js";
 import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
-import { queueDefaults } from "../../../src/common/api/queue-settings.js";
+import { queueDefaults } from "../../../src/common/api/queues/settings.js";
 import { dashboardOf, healthOf } from "../../../src/dashboard/data/cluster-health.js";
 import { logRows, queueConcerns } from "../../../src/dashboard/data/concerns.js";
 import { unreadAt } from "../../../src/service/cursors/unread.js";

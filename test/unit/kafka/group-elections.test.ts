@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
 import type { Joined } from "../../../src/kafka/groups/group.js";
 import { codes } from "../../../src/kafka/wire/codes.js";
-import { GroupTable } from "../../../src/state-machine/group-table.js";
+import { GroupTable } from "../../../src/state-machine/kafka/group-table.js";
 import {
   decodeCheckpoint,
   encodeCheckpoint,

@@ -10,7 +10,7 @@ import type { Joined, Membership } from "../../../src/kafka/groups/group.js";
 import { codes } from "../../../src/kafka/wire/codes.js";
 import { Cursors } from "../../../src/service/cursors/cursors.js";
 import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
-import { Topics } from "../../../src/service/logs/topics.js";
+import { Topics } from "../../../src/service/kafka/topics.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { ReplicaNet } from "../replica/replica-net.js";

@@ -7,7 +7,7 @@ import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
 import { codes } from "../../../src/kafka/wire/codes.js";
 import { operationsNotAsked } from "../../../src/kafka/wire/operations.js";
 import { Reader } from "../../../src/kafka/wire/reader.js";
-import { cursorNameOf, groupOf } from "../../../src/service/cursors/group-names.js";
+import { cursorNameOf, groupOf } from "../../../src/service/kafka/group-names.js";
 import { ReplicaNet, until } from "../replica/replica-net.js";
 import { settled } from "../storage/simulated.js";
 import { Node, outside, subscription } from "./group-node.js";

@@ -1,7 +1,7 @@
 /** Which settings a topic takes, and what becomes of the bad ones that release 0.3.0 has stored. */
 import { expect, test } from "vitest";
 
-import { removalDefaults } from "../../../src/common/api/removal.js";
+import { removalDefaults } from "../../../src/common/api/cleaning/removal.js";
 import type { AdminParts } from "../../../src/kafka/admin/parts.js";
 import { describeTopic, topicSettings, writeRulesOf } from "../../../src/kafka/admin/settings.js";
 import type { Config } from "../../../src/kafka/admin/settings.js";

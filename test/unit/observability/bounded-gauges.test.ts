@@ -1,7 +1,7 @@
 /** The series of logs, cursors and queues are bounded, and the largest lags are kept. */
 import { expect, test } from "vitest";
 
-import { queueDefaults } from "../../../src/common/api/queue-settings.js";
+import { queueDefaults } from "../../../src/common/api/queues/settings.js";
 import { finish } from "../../../src/common/work-budget.js";
 import { boundedText, emptyReading } from "../../../src/observability/bounded-gauges.js";
 import type { BoundedReading } from "../../../src/observability/bounded-gauges.js";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 
 import type { Random } from "../../../src/common/random.js";
 import { withAdvancedCounters } from "../../../src/restore/advance-counters.js";
-import { CursorTable } from "../../../src/state-machine/cursor-table.js";
+import { CursorTable } from "../../../src/state-machine/cursors/table.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 

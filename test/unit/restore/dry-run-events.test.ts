@@ -1,7 +1,7 @@
 /** A dry run of a recovery counts the events that entries will append. */
 import { expect, test } from "vitest";
 
-import { queueDefaults } from "../../../src/common/api/queue-settings.js";
+import { queueDefaults } from "../../../src/common/api/queues/settings.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { LogExtents } from "../../../src/restore/log-extents.js";
 import { encodeAppends, encodeCommand } from "../../../src/state-machine/command.js";

@@ -12,8 +12,8 @@ import {
   keepsKeys,
   rangeOf,
   rangesFor,
-} from "../../../src/security/key-scope.js";
-import type { KeyScope } from "../../../src/security/key-scope.js";
+} from "../../../src/security/keys/scope.js";
+import type { KeyScope } from "../../../src/security/keys/scope.js";
 import { commonLogs, LogScope } from "../../../src/security/log-scope.js";
 import { Permissions } from "../../../src/security/permissions.js";
 import type { SignedToken } from "../../../src/security/permissions.js";

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { NodeCore } from "../../../src/agent/node-core.js";
 import { present } from "../../../src/common/assert.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import type { CursorTable } from "../../../src/state-machine/cursor-table.js";
+import type { CursorTable } from "../../../src/state-machine/cursors/table.js";
 import type { LogTable } from "../../../src/state-machine/log-table.js";
 import type { Disk } from "../../../src/storage/disk/disk.js";
 import { TestCluster } from "../../../src/testing/index.js";

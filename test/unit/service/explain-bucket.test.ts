@@ -7,7 +7,7 @@ import type { NodeCore } from "../../../src/agent/node-core.js";
 import { boundedReadingOf, readingOf } from "../../../src/agent/node-metrics.js";
 import { runProglog } from "../../../src/cli/proglog/command-line.js";
 import { Metrics } from "../../../src/observability/metrics.js";
-import { explainBucket } from "../../../src/service/explain/bucket-findings.js";
+import { explainBucket } from "../../../src/service/bucket/findings.js";
 import type { TestCluster, TestNode } from "../../../src/testing/index.js";
 import { read } from "../../repo/tidy/tree.js";
 import { startBucketCluster } from "../../support/bucket-cluster.js";

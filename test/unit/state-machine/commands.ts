@@ -1,6 +1,6 @@
 /** Frames of commands, as a replica makes them, and a helper that gets their results. */
 import { encodeCommand } from "../../../src/state-machine/command.js";
-import type { CursorChange } from "../../../src/state-machine/cursor-table.js";
+import type { CursorChange } from "../../../src/state-machine/cursors/table.js";
 import type { LogChanges } from "../../../src/state-machine/log-table.js";
 import type { Applied, AppliedPart } from "../../../src/state-machine/state-machine.js";
 import { frameKinds } from "../../../src/storage/frame.js";

@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
 import { encodeAppends, encodeSettings } from "../../../src/state-machine/command.js";
-import type { CursorAnswer, CursorChange } from "../../../src/state-machine/cursor-table.js";
+import type { CursorAnswer, CursorChange } from "../../../src/state-machine/cursors/table.js";
 import type { ProducerSequence } from "../../../src/state-machine/producers.js";
 import { StateMachine } from "../../../src/state-machine/state-machine.js";
 import {

@@ -1,7 +1,7 @@
 /** Schedules in a cluster that release 0.4.0 has restored, before and after format 5. */
 import { expect, test } from "vitest";
 
-import { ScheduleTable } from "../../../src/state-machine/schedule-table.js";
+import { ScheduleTable } from "../../../src/state-machine/queues/schedule-table.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 
 const declared = (name: string) => ({

@@ -6,7 +6,7 @@ import {
   epochSequences as epoch,
   sequenceAfter,
   wrapSequence as wrap,
-} from "../../../src/state-machine/kafka-sequences.js";
+} from "../../../src/state-machine/kafka/sequences.js";
 import { Producers } from "../../../src/state-machine/producers.js";
 
 const clock = { now: () => 0 };

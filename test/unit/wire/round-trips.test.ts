@@ -21,7 +21,7 @@ import {
   cursorChangeToWire,
   cursorFromWire,
   cursorToWire,
-} from "../../../src/wire/cursors.js";
+} from "../../../src/wire/cursors/cursors.js";
 import { describedError, fromProduceError } from "../../../src/wire/described-error.js";
 import {
   logFromWire,

@@ -19,7 +19,7 @@ import { hasCode } from "../../../client/core/errors.js";
 import { partsOf } from "../../../client/core/log-base.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import { settingNames } from "../../../common/api/log-settings.js";
-import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queue-settings.js";
+import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queues/settings.js";
 import { mapConcurrent } from "../../../common/map-concurrent.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";

@@ -8,7 +8,7 @@
  *   would come back.
  */
 import { hasCode } from "../../../client/core/errors.js";
-import { removalDefaults } from "../../../common/api/removal.js";
+import { removalDefaults } from "../../../common/api/cleaning/removal.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { BackupWriter } from "../../../storage/backup-file.js";

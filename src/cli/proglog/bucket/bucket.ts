@@ -24,7 +24,7 @@ import type { Bucket } from "../../../storage/bucket/bucket.js";
 import { BackupProgress, progressLine, roundBytes } from "../backup/backup-progress.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
-import { escapeLine } from "../queue-lines.js";
+import { escapeLine } from "../queues/lines.js";
 import type { BucketOptions } from "./bucket-options.js";
 
 /** Even an idle cluster writes a base each day. */

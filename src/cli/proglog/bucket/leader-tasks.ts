@@ -5,7 +5,7 @@
 import { formatDuration } from "../../../common/text/duration.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
-import type { BucketProgress, BucketTask } from "../../../common/api/bucket-calls.js";
+import type { BucketProgress, BucketTask } from "../../../common/api/bucket/calls.js";
 import { present } from "../../../common/assert.js";
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";

@@ -16,15 +16,15 @@
 import type { Argv } from "yargs";
 
 import { UsageError } from "../../../common/usage-error.js";
-import type { KeyOptions, SearchOptions } from "../../../client/core/options/key-options.js";
+import type { KeyOptions, SearchOptions } from "../../../client/core/keys/options.js";
 import type { Consistency, ConsumeOptions } from "../../../client/core/options/read-options.js";
 import type { RecordLoop } from "../../../client/grpc/client-log.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
-import { containsBytesMax } from "../../../common/api/keys.js";
+import { containsBytesMax } from "../../../common/api/keys/keys.js";
 import { partitionName, topicOf } from "../../../common/api/log-description.js";
 import { withDetails } from "../../../common/api/record-details.js";
 import { mayLackKeys } from "../../../common/api/record-count.js";
-import { isStub } from "../../../common/api/removal.js";
+import { isStub } from "../../../common/api/cleaning/removal.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import { mapConcurrent } from "../../../common/map-concurrent.js";
@@ -34,7 +34,7 @@ import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { Progress } from "../progress.js";
-import { cursorBatchMax, CursorOutput } from "./cursor-output.js";
+import { cursorBatchMax, CursorOutput } from "../cursors/output.js";
 import { byArrival, byTime } from "./merge.js";
 import type { Found } from "./merge.js";
 import { logsWithHoles, partitionsOf, warnOfPartitions } from "./partitions.js";

@@ -16,7 +16,7 @@ import type { Receipt } from "../../../client/grpc/produce/producer.js";
 import { JsonValue, WholeRecord } from "../../../client/grpc/record.js";
 import type { RecordInput, RecordValue } from "../../../client/grpc/record.js";
 import { olderServerError } from "../../../common/api/older-servers.js";
-import { priorities, queueRanges } from "../../../common/api/queues.js";
+import { priorities, queueRanges } from "../../../common/api/queues/queues.js";
 import { hasDetails } from "../../../common/api/whole-record.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";

@@ -9,7 +9,7 @@ import type { From, ReadOptions } from "../../../client/core/options/read-option
 import type { ClientLog } from "../../../client/grpc/client-log.js";
 import { startOfLast } from "../../../common/api/record-count.js";
 import type { Offsets } from "../../../common/api/record-count.js";
-import { isStub } from "../../../common/api/removal.js";
+import { isStub } from "../../../common/api/cleaning/removal.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import { textOf } from "../flags.js";
 import { parseTime, timeForms } from "../time-flag.js";

@@ -10,7 +10,7 @@
 import { isDeepStrictEqual } from "node:util";
 
 import type { RecordDetails, RecordHeader } from "../../../common/api/record-details.js";
-import { isStub } from "../../../common/api/removal.js";
+import { isStub } from "../../../common/api/cleaning/removal.js";
 import { wholeContentOf } from "../../../common/api/whole-record.js";
 import { ProglogError } from "../../../common/errors.js";
 import { checkEncodable, headerValueOf } from "../../../common/record.js";

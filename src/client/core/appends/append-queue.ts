@@ -6,8 +6,8 @@
  * Invariant: each call settles once, with an outcome that its `Delivery` has decided.
  */
 import { onAbort, signalOf } from "../../../common/abort.js";
-import { hasRules } from "../../../common/api/job-options.js";
-import type { KeyCondition } from "../../../common/api/keys.js";
+import { hasRules } from "../../../common/api/queues/job-options.js";
+import type { KeyCondition } from "../../../common/api/keys/keys.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { TraceSource } from "../active-trace.js";
@@ -17,7 +17,7 @@ import { errorIn } from "../error-context.js";
 import { invalid, notApplied } from "../errors.js";
 import { checkAppendOptions, checkFirst } from "../options/append-options.js";
 import type { AppendCheck, InternalAppendOptions } from "../options/append-options.js";
-import { conditionsOf } from "../options/key-options.js";
+import { conditionsOf } from "../keys/options.js";
 import { noOptions } from "../options/known-options.js";
 import type { AppendCall, AppendCallOptions, BatchReceipt } from "./append-call.js";
 import { Backlog } from "./backlog.js";

@@ -6,7 +6,7 @@
  * Invariants: an error says `not_applied` only if no try was applied, and none ever will be.
  * `since` doesn't change while a try may have been applied.
  */
-import type { KeyCondition } from "../../../common/api/keys.js";
+import type { KeyCondition } from "../../../common/api/keys/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import { notApplied, withCause, withOutcome } from "../errors.js";

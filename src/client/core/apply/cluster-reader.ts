@@ -4,13 +4,13 @@
  */
 import type { LogDescription } from "../../../common/api/log-description.js";
 import type { In, Out } from "../../../common/api/operations.js";
-import type { QueueStatus } from "../../../common/api/queues.js";
-import type { Schedule, ScheduleRule } from "../../../common/api/schedules.js";
+import type { QueueStatus } from "../../../common/api/queues/queues.js";
+import type { Schedule, ScheduleRule } from "../../../common/api/queues/schedules.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { ErrorCode } from "../../../common/errors.js";
 import type { CallOptions, Calls, ClientName } from "../calls.js";
 import { hasCode } from "../errors.js";
-import { warnOfSlip } from "../schedules.js";
+import { warnOfSlip } from "../queues/schedules.js";
 import type { WholeSchedule } from "./schedule-fields.js";
 
 export class ClusterReader {

@@ -3,10 +3,10 @@
  * dangerous. Nothing here asks the cluster.
  */
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
-import { newerQueueDefaults, queueDefaults } from "../../../common/api/queue-settings.js";
-import type { QueueStatus } from "../../../common/api/queues.js";
-import { removalDefaults } from "../../../common/api/removal.js";
-import type { Schedule } from "../../../common/api/schedules.js";
+import { newerQueueDefaults, queueDefaults } from "../../../common/api/queues/settings.js";
+import type { QueueStatus } from "../../../common/api/queues/queues.js";
+import { removalDefaults } from "../../../common/api/cleaning/removal.js";
+import type { Schedule } from "../../../common/api/queues/schedules.js";
 import { ProglogError } from "../../../common/errors.js";
 import { defaultLogName } from "../log-lookup.js";
 import type { WantedQueue } from "./read-spec.js";

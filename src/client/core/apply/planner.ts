@@ -4,11 +4,11 @@
  * Invariants: only `prune` deletes, and only queues and schedules of the described logs
  * (ADR-0102). Each write can be repeated, by this program or by another.
  */
-import { hasRules } from "../../../common/api/job-options.js";
+import { hasRules } from "../../../common/api/queues/job-options.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
-import type { InQueue, QueueStatus } from "../../../common/api/queues.js";
-import type { Schedule } from "../../../common/api/schedules.js";
+import type { InQueue, QueueStatus } from "../../../common/api/queues/queues.js";
+import type { Schedule } from "../../../common/api/queues/schedules.js";
 import { ProglogError } from "../../../common/errors.js";
 import { mapConcurrent } from "../../../common/map-concurrent.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";

@@ -4,18 +4,18 @@
  *
  * Invariant: names are only kept in maps, because a log may be called `__proto__`.
  */
-import { headersOfRules, ruleNames } from "../../../common/api/job-options.js";
+import { headersOfRules, ruleNames } from "../../../common/api/queues/job-options.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import type { LogSettings } from "../../../common/api/log-description.js";
 import { settingNames, wrongSetting } from "../../../common/api/log-settings.js";
-import type { PutQueueRequest } from "../../../common/api/queues.js";
+import type { PutQueueRequest } from "../../../common/api/queues/queues.js";
 import { ProglogError } from "../../../common/errors.js";
 import { parseDuration } from "../../../common/text/duration.js";
 import { parseSize } from "../../../common/text/size.js";
 import { invalid } from "../errors.js";
 import { LogBase, partsOf } from "../log-base.js";
 import { checkRecord } from "../options/record-input.js";
-import { queueSettingNames } from "../../../common/api/queue-settings.js";
+import { queueSettingNames } from "../../../common/api/queues/settings.js";
 import { formatValue } from "../../../common/format-value.js";
 import { checkSettings } from "../queues/queue-checks.js";
 import { messageOf } from "./schedule-fields.js";

@@ -5,8 +5,8 @@
  * that it created first are found too, and don't look dangerous.
  */
 import type { LogDescription } from "../../../common/api/log-description.js";
-import type { QueueStatus } from "../../../common/api/queues.js";
-import type { Schedule } from "../../../common/api/schedules.js";
+import type { QueueStatus } from "../../../common/api/queues/queues.js";
+import type { Schedule } from "../../../common/api/queues/schedules.js";
 import { mapConcurrent } from "../../../common/map-concurrent.js";
 import { hasCode } from "../errors.js";
 import { byLog, isDenied } from "./cluster-reader.js";

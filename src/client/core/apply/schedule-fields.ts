@@ -3,14 +3,14 @@
  *
  * Invariant: the fields are plain JSON, and give back the same bytes.
  */
-import { headersOfRules, rulesOf } from "../../../common/api/job-options.js";
-import type { JobRules } from "../../../common/api/job-options.js";
-import { scheduledAtHeader } from "../../../common/api/schedules.js";
-import type { ScheduleContent, ScheduleRule } from "../../../common/api/schedules.js";
+import { headersOfRules, rulesOf } from "../../../common/api/queues/job-options.js";
+import type { JobRules } from "../../../common/api/queues/job-options.js";
+import { scheduledAtHeader } from "../../../common/api/queues/schedules.js";
+import type { ScheduleContent, ScheduleRule } from "../../../common/api/queues/schedules.js";
 import { parseJson } from "../../../common/text/parse-json.js";
 import { invalid } from "../errors.js";
 import { checkRecord, json as jsonOf, JsonValue } from "../options/record-input.js";
-import { checkRule, untypedValueOf } from "../schedules.js";
+import { checkRule, untypedValueOf } from "../queues/schedules.js";
 import type { ScheduleSpec } from "./spec.js";
 
 export interface WholeSchedule extends ScheduleRule, ScheduleContent {

@@ -3,10 +3,10 @@
  * and the changes that it needs. See docs/guide/settings-as-code.md.
  */
 import type { LogSettings } from "../../../common/api/log-description.js";
-import type { ScheduleRule } from "../../../common/api/schedules.js";
+import type { ScheduleRule } from "../../../common/api/queues/schedules.js";
 import type { CallOptions } from "../calls.js";
 import type { QueueOptions } from "../queues/queue-checks.js";
-import type { ScheduleOptions, ScheduleValue } from "../schedules.js";
+import type { ScheduleOptions, ScheduleValue } from "../queues/schedules.js";
 
 /** Times and sizes may also be strings, such as `7d` and `10GiB`. */
 type WithUnits<Settings> = {

@@ -14,7 +14,7 @@
  *   recorded.
  * - Unless the program asks for a move, the cursor only passes records that were filtered out.
  */
-import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/atomic.js";
+import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/transactions/atomic.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import { SmallMap } from "../../../common/small-map.js";

@@ -2,8 +2,8 @@
  * Collects calls for a shared append: one atomic append that combines consecutive calls of a
  * consumer. shared-moves.ts sends it.
  */
-import { atomicPartsMax } from "../../../common/api/atomic.js";
-import type { AtomicReceipt } from "../../../common/api/atomic.js";
+import { atomicPartsMax } from "../../../common/api/transactions/atomic.js";
+import type { AtomicReceipt } from "../../../common/api/transactions/atomic.js";
 import type { CursorMove } from "../../../common/api/log-description.js";
 import type { ProglogError } from "../../../common/errors.js";
 import type { Delivery, unsent } from "../appends/delivery.js";

@@ -10,7 +10,7 @@
  *
  * Invariant: a call is sent separately only if no shared append that contains it can be applied.
  */
-import type { AtomicReceipt } from "../../../common/api/atomic.js";
+import type { AtomicReceipt } from "../../../common/api/transactions/atomic.js";
 import type { CursorMove } from "../../../common/api/log-description.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";

@@ -4,12 +4,12 @@
  *
  * Invariant: a page is empty only if its `next` is null.
  */
-import { pageLimit } from "../../../common/api/key-pages.js";
-import type { KeyHistoryRequest, KeysRequest, RecordPage } from "../../../common/api/key-pages.js";
+import { pageLimit } from "../../../common/api/keys/pages.js";
+import type { KeyHistoryRequest, KeysRequest, RecordPage } from "../../../common/api/keys/pages.js";
 import type { CallOptions } from "../calls.js";
 import { invalid } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
-import { checkKey } from "../options/key-options.js";
+import { checkKey } from "./options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 import type { JobRecords } from "../queues/worker.js";

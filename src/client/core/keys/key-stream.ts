@@ -7,7 +7,7 @@
  * count as never written.
  */
 import { linkedAbort, unlessAborted } from "../../../common/abort.js";
-import { erasesKey } from "../../../common/api/removal.js";
+import { erasesKey } from "../../../common/api/cleaning/removal.js";
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
@@ -20,8 +20,8 @@ import type { PendingStep } from "../cursors/joined-moves.js";
 import type { LogLookup } from "../log-lookup.js";
 import { beforeChange, hasCode, invalid, trimmedTo, withCause } from "../errors.js";
 import type { AfterLoop, AfterStep } from "../options/append-options.js";
-import { checkKey, conditionsOf } from "../options/key-options.js";
-import type { IfUnchanged, KeyOptions } from "../options/key-options.js";
+import { checkKey, conditionsOf } from "./options.js";
+import type { IfUnchanged, KeyOptions } from "./options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { RecordInput } from "../options/record-input.js";

@@ -2,14 +2,14 @@
  * The options of an append that both clients have, and their checks. A number that no node can take
  * is refused here, because it would fail on each try, and delay other appends.
  */
-import { ruleNames } from "../../../common/api/job-options.js";
+import { ruleNames } from "../../../common/api/queues/job-options.js";
 import type { CursorMove } from "../../../common/api/log-description.js";
-import type { JobFinish } from "../../../common/api/queues.js";
+import type { JobFinish } from "../../../common/api/queues/queues.js";
 import { invalid } from "../errors.js";
 import type { Delay } from "../queues/delay.js";
 import type { AnyJob } from "../queues/job.js";
 import type { Deadline } from "../retries.js";
-import type { IfUnchanged } from "./key-options.js";
+import type { IfUnchanged } from "../keys/options.js";
 import { checkTimeout } from "./read-options.js";
 
 /**

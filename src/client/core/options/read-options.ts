@@ -5,8 +5,8 @@
  * guarantees.
  */
 import { invalid } from "../errors.js";
-import { matchNames } from "./key-options.js";
-import type { KeyOptions, SearchOptions } from "./key-options.js";
+import { matchNames } from "../keys/options.js";
+import type { KeyOptions, SearchOptions } from "../keys/options.js";
 import { refuseUnknownOptions } from "./known-options.js";
 
 /**

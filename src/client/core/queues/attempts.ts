@@ -4,7 +4,7 @@
  * Invariants: each attempt ends once, whatever its handler does or throws. A handler that was told
  * to stop can't finish its job.
  */
-import { queueRanges } from "../../../common/api/queues.js";
+import { queueRanges } from "../../../common/api/queues/queues.js";
 import type { Clock } from "../../../common/clock.js";
 import { formatValue } from "../../../common/format-value.js";
 import { SmallSet } from "../../../common/small-map.js";

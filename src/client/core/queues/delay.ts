@@ -5,9 +5,9 @@
  * A delay belongs to one append. If a program reuses the headers that it has read, the delay among
  * them must not delay the next record too (ADR-0039). All this also holds for `JobRules`.
  */
-import { hasRules, headersOfRules, ruleHeaders } from "../../../common/api/job-options.js";
-import type { JobRules } from "../../../common/api/job-options.js";
-import { delayHeaders, queueRanges } from "../../../common/api/queues.js";
+import { hasRules, headersOfRules, ruleHeaders } from "../../../common/api/queues/job-options.js";
+import type { JobRules } from "../../../common/api/queues/job-options.js";
+import { delayHeaders, queueRanges } from "../../../common/api/queues/queues.js";
 import { parseTimestamp } from "../../../common/api/time-text.js";
 import type { Clock } from "../../../common/clock.js";
 import { millisecondsHint } from "../../../common/text/duration.js";

@@ -10,7 +10,7 @@
  * Invariant: only the jobs of the newest call are used. The next call doesn't list the jobs of any
  * other answer, so the leader releases them.
  */
-import type { Settled, Taken } from "../../../common/api/queues.js";
+import type { Settled, Taken } from "../../../common/api/queues/queues.js";
 import { hasCode } from "../errors.js";
 import type { AnyJob } from "./job.js";
 import type { Leases } from "./leases.js";

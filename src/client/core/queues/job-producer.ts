@@ -19,7 +19,7 @@ import { hasCode, notApplied } from "../errors.js";
 import { failAppend } from "../keys/key-stream.js";
 import { checkFirst, isResend } from "../options/append-options.js";
 import type { AppendCheck } from "../options/append-options.js";
-import { ifFree } from "../options/key-options.js";
+import { ifFree } from "../keys/options.js";
 import type { Deadline } from "../retries.js";
 import type { JobAppendOptions, JobLog } from "./job-log.js";
 import { heldJobOf } from "./job.js";

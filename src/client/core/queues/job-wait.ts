@@ -4,8 +4,8 @@
  * Each try asks only for the time that is left, so an election doesn't restart the wait.
  */
 import { operations } from "../../../common/api/operations.js";
-import { queueRanges } from "../../../common/api/queues.js";
-import type { FindJobRequest, JobStatus } from "../../../common/api/queues.js";
+import { queueRanges } from "../../../common/api/queues/queues.js";
+import type { FindJobRequest, JobStatus } from "../../../common/api/queues/queues.js";
 import type { Calls } from "../calls.js";
 import { hasCode } from "../errors.js";
 import { withRetries } from "../retries.js";

@@ -5,9 +5,9 @@
  * Invariant: no append is sent for a job whose lease the worker has given up.
  */
 import { unlessAborted } from "../../../common/abort.js";
-import { secondAfterAdvice } from "../../../common/api/atomic.js";
-import type { Failure, JobFinish } from "../../../common/api/queues.js";
-import { queueRanges } from "../../../common/api/queues.js";
+import { secondAfterAdvice } from "../../../common/api/transactions/atomic.js";
+import type { Failure, JobFinish } from "../../../common/api/queues/queues.js";
+import { queueRanges } from "../../../common/api/queues/queues.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { formatValue } from "../../../common/format-value.js";

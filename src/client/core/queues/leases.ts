@@ -4,8 +4,8 @@
  * Invariants: one call settles jobs at a time, so the worker leaves only after its jobs are
  * settled. A lease stays until its settling is answered, or its time has passed.
  */
-import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues.js";
-import { queueDefaults } from "../../../common/api/queue-settings.js";
+import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues/queues.js";
+import { queueDefaults } from "../../../common/api/queues/settings.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
 import { SmallSet } from "../../../common/small-map.js";

@@ -2,8 +2,8 @@
  * Validates and encodes the jobs passed to `add()` and `addBatch()`. This happens before anything
  * is sent, so if one job is invalid, none is added.
  */
-import { hasRules, ruleNames } from "../../../common/api/job-options.js";
-import { keyConditionsMax } from "../../../common/api/keys.js";
+import { hasRules, ruleNames } from "../../../common/api/queues/job-options.js";
+import { keyConditionsMax } from "../../../common/api/keys/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import { invalid } from "../errors.js";
 import { checkAppendOptions } from "../options/append-options.js";

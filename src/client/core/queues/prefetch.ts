@@ -5,8 +5,8 @@
  * that block the event loop add up if they start together, and meanwhile no lease is renewed. So a
  * worker starts with one job, and takes larger batches only while they don't block.
  */
-import type { Taken } from "../../../common/api/queues.js";
-import { queueRanges } from "../../../common/api/queues.js";
+import type { Taken } from "../../../common/api/queues/queues.js";
+import { queueRanges } from "../../../common/api/queues/queues.js";
 
 /** A handler that ends within this time is quick. */
 const quickMs = 5;

@@ -4,8 +4,8 @@
  *
  * Invariant: progress has calls of its own, so its failures never cost a lease or end the worker.
  */
-import { progressText } from "../../../common/api/job-options.js";
-import type { InQueue } from "../../../common/api/queues.js";
+import { progressText } from "../../../common/api/queues/job-options.js";
+import type { InQueue } from "../../../common/api/queues/queues.js";
 import { sleep } from "../../../common/clock.js";
 import type { SmallSet } from "../../../common/small-map.js";
 import { parseJson } from "../../../common/text/parse-json.js";

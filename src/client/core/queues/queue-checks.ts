@@ -2,18 +2,18 @@
  * Checks the settings of a queue, and the filters that select its jobs.
  * A filter must never select more jobs than it seems to.
  */
-import type { JobSelection, PutQueueRequest } from "../../../common/api/queues.js";
+import type { JobSelection, PutQueueRequest } from "../../../common/api/queues/queues.js";
 import {
   checkQueueSetting,
   queueSettingNames,
   queueSettings,
-} from "../../../common/api/queue-settings.js";
-import { checkErrorText } from "../../../common/api/queues.js";
+} from "../../../common/api/queues/settings.js";
+import { checkErrorText } from "../../../common/api/queues/queues.js";
 import { formatValue } from "../../../common/format-value.js";
 import type { CallOptions } from "../calls.js";
 import { invalid } from "../errors.js";
 import { checkInteger } from "../options/append-options.js";
-import { checkKey } from "../options/key-options.js";
+import { checkKey } from "../keys/options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 
 /** The queue settings that you can pass to `queue()` and `set()`. */

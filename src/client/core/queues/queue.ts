@@ -5,9 +5,9 @@
  * Invariant: the queue's id is found on first use and never changes. So nothing that was meant for
  * a deleted queue reaches a later one with the same name.
  */
-import { jobErrorOf } from "../../../common/api/job-error.js";
-import type { JobEvent } from "../../../common/api/job-events.js";
-import { ruleHeaders } from "../../../common/api/job-options.js";
+import { jobErrorOf } from "../../../common/api/queues/job-error.js";
+import type { JobEvent } from "../../../common/api/queues/job-events.js";
+import { ruleHeaders } from "../../../common/api/queues/job-options.js";
 import type {
   InQueue,
   JobSelection,
@@ -17,8 +17,8 @@ import type {
   PutQueueRequest,
   QueuesPage,
   QueueStatus,
-} from "../../../common/api/queues.js";
-import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queue-settings.js";
+} from "../../../common/api/queues/queues.js";
+import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queues/settings.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import { errorIn, messageIn } from "../error-context.js";

@@ -3,9 +3,9 @@
  *
  * Invariant: a result is appended in the commit that finishes its job, so a job has at most one.
  */
-import { eventIn } from "../../../common/api/job-events.js";
-import { resultHeader } from "../../../common/api/job-results.js";
-import type { QueueStatus } from "../../../common/api/queues.js";
+import { eventIn } from "../../../common/api/queues/job-events.js";
+import { resultHeader } from "../../../common/api/queues/job-results.js";
+import type { QueueStatus } from "../../../common/api/queues/queues.js";
 import { present } from "../../../common/assert.js";
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";

@@ -13,8 +13,8 @@
  * so the next call gives it back, which costs no attempt.
  */
 import { CallAbort, onAbort, signalOf } from "../../../common/abort.js";
-import type { InQueue, JobRecord } from "../../../common/api/queues.js";
-import { checkHolder, checkRange } from "../../../common/api/queues.js";
+import type { InQueue, JobRecord } from "../../../common/api/queues/queues.js";
+import { checkHolder, checkRange } from "../../../common/api/queues/queues.js";
 import { callSafely, nextTurn, printError } from "../../../common/callbacks.js";
 import { sleep } from "../../../common/clock.js";
 import type { Clock, Timer } from "../../../common/clock.js";

@@ -10,14 +10,14 @@
  * - A refused append isn't sent again, so a member that times out later knows that it isn't stored.
  */
 import { unlessAborted } from "../../../common/abort.js";
-import { atomicPartsMax, bytesOfAtomic } from "../../../common/api/atomic.js";
-import { keyConditionsMax } from "../../../common/api/keys.js";
+import { atomicPartsMax, bytesOfAtomic } from "../../../common/api/transactions/atomic.js";
+import { keyConditionsMax } from "../../../common/api/keys/keys.js";
 import { present } from "../../../common/assert.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { AtomicProducer } from "../atomic/atomic-producer.js";
-import type { CheckedPart } from "../atomic/parts.js";
+import type { AtomicProducer } from "./atomic/atomic-producer.js";
+import type { CheckedPart } from "./atomic/parts.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { Contender } from "./contenders.js";
 import { partOf } from "./draft.js";

@@ -6,12 +6,12 @@
  * effect. The atomic append has one part per log, even if the function uses several handles for the
  * same log.
  */
-import { atomicPartsMax } from "../../../common/api/atomic.js";
-import { hasRules, ruleNames } from "../../../common/api/job-options.js";
-import { keyConditionsMax } from "../../../common/api/keys.js";
+import { atomicPartsMax } from "../../../common/api/transactions/atomic.js";
+import { hasRules, ruleNames } from "../../../common/api/queues/job-options.js";
+import { keyConditionsMax } from "../../../common/api/keys/keys.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { AtomicWire } from "../atomic/atomic-producer.js";
-import type { CheckedPart } from "../atomic/parts.js";
+import type { AtomicWire } from "./atomic/atomic-producer.js";
+import type { CheckedPart } from "./atomic/parts.js";
 import type { Calls } from "../calls.js";
 import { errorIn } from "../error-context.js";
 import type { Context } from "../error-context.js";

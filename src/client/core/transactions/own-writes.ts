@@ -8,10 +8,10 @@
  *   those fields throws, because the program could copy a placeholder into another record
  *   (ADR-0110).
  */
-import type { AtomicReceipt } from "../../../common/api/atomic.js";
+import type { AtomicReceipt } from "../../../common/api/transactions/atomic.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { AtomicWire } from "../atomic/atomic-producer.js";
+import type { AtomicWire } from "./atomic/atomic-producer.js";
 import { errorIn } from "../error-context.js";
 import type { KeyState } from "../keys/key-stream.js";
 import { isErasureMarker } from "../keys/markers.js";

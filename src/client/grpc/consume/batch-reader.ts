@@ -7,9 +7,9 @@
  * A stream that is still silent may be hedged with duplicates. Only the first to answer is read.
  */
 import { hasSoundDeltas } from "../../../common/api/gapped-batch.js";
-import type { RecordMatch } from "../../../common/api/keys.js";
+import type { RecordMatch } from "../../../common/api/keys/keys.js";
 import { olderServerError } from "../../../common/api/older-servers.js";
-import { hasOnlyMatches } from "../../../common/api/record-match.js";
+import { hasOnlyMatches } from "../../../common/api/keys/record-match.js";
 import { ProglogError } from "../../../common/errors.js";
 import { countStoredRecords, isHole } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";

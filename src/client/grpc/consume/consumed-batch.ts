@@ -10,7 +10,7 @@
 import { markAsUntransferable } from "node:worker_threads";
 
 import { deltaOf } from "../../../common/api/gapped-batch.js";
-import { isStub } from "../../../common/api/removal.js";
+import { isStub } from "../../../common/api/cleaning/removal.js";
 import { decodeFrom, nextRecordPosition } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
 

@@ -17,7 +17,7 @@
 import { linkedAbort, unlessAborted } from "../../../common/abort.js";
 import { endOffsetOf } from "../../../common/api/gapped-batch.js";
 import type { GappedBatch } from "../../../common/api/gapped-batch.js";
-import { resumed } from "../../../common/api/keys.js";
+import { resumed } from "../../../common/api/keys/keys.js";
 import { setRoutineTimer, sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { ErrorCode } from "../../../common/errors.js";

@@ -6,7 +6,7 @@
 import { crc32 } from "node:zlib";
 
 import { deltaOf } from "../../../common/api/gapped-batch.js";
-import { isStub } from "../../../common/api/removal.js";
+import { isStub } from "../../../common/api/cleaning/removal.js";
 import { decodeFrom, nextRecordPosition, valuePosition } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
 import type { Fingerprint } from "../../core/consumers/bookmark.js";

@@ -29,7 +29,7 @@ import { warnOfUndefined } from "../../core/options/undefined-options.js";
 import { withDelay } from "../../core/queues/delay.js";
 import { warnOfEarlyRunAt } from "../../core/queues/early-run-at.js";
 import { SharedBuffer } from "../../core/shared-buffer.js";
-import type { KeysCheck } from "../keys-check.js";
+import type { KeysCheck } from "../keys/check.js";
 import type { OwnLimits, ResolvedOptions } from "../options.js";
 import { ConsumedRecord, contentOf, WholeRecord } from "../record.js";
 import type { RecordInput, RecordValue } from "../record.js";

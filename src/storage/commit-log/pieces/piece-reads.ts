@@ -7,7 +7,7 @@ import { crc32 } from "node:zlib";
 
 import type { RecordBatch } from "../../../common/record.js";
 import { frameBytesOf, isStoredBodyValid, readHeader, skipFramesBelow } from "../../frame.js";
-import { batchesIn } from "../compacted-frames.js";
+import { batchesIn } from "../cleaning/compacted-frames.js";
 import { isFrameOf } from "../segment.js";
 import type { Segment } from "../segment.js";
 

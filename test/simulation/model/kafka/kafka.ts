@@ -2,7 +2,7 @@
  * Kafka's topics, idempotent producers and consumer groups. After the faults, every batch must get
  * in, and the members of each group together must have read every record.
  */
-import { cursorNameOf } from "../../../../src/service/cursors/group-names.js";
+import { cursorNameOf } from "../../../../src/service/kafka/group-names.js";
 import type { Feature, Scene } from "../feature.js";
 import type { TrueLog } from "../ledger.js";
 import type { Program } from "../program.js";

@@ -3,8 +3,8 @@
  * applied. An acknowledged commit is applied, and a group gets it back until it's replaced or
  * expires.
  */
-import { cursorNameOf } from "../../../../src/service/cursors/group-names.js";
-import type { CursorAnswer, CursorChange } from "../../../../src/state-machine/cursor-table.js";
+import { cursorNameOf } from "../../../../src/service/kafka/group-names.js";
+import type { CursorAnswer, CursorChange } from "../../../../src/state-machine/cursors/table.js";
 import { Violation } from "../../world.js";
 import type { Scene } from "../feature.js";
 import type { TrueLog } from "../ledger.js";

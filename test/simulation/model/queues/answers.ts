@@ -1,5 +1,5 @@
 /** Checks what a program is told about single jobs: their states, and that they are cancelled. */
-import type { JobStatus } from "../../../../src/common/api/queues.js";
+import type { JobStatus } from "../../../../src/common/api/queues/queues.js";
 import type { Call } from "../call.js";
 import type { Scene } from "../feature.js";
 import type { Handle } from "../handle.js";

@@ -2,7 +2,7 @@
  * Events of queues. The end of each attempt has exactly one, in its own entry, and nothing else has
  * any. `history()` returns them, and an erasure of their job's key takes them along.
  */
-import type { JobEvent as Stored } from "../../../../src/common/api/job-events.js";
+import type { JobEvent as Stored } from "../../../../src/common/api/queues/job-events.js";
 import { decodeRecord } from "../../../../src/common/record.js";
 import { ReplicaDisk } from "../../../../src/replica/replica-disk.js";
 import { crashError } from "../../../../src/service/queues/crashes.js";

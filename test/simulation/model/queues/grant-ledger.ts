@@ -2,8 +2,8 @@
  * The ledger's part for leases. No entry has them, so this watches the leaders. A grant counts only
  * once an answer has it, because a deposed leader goes on granting until it tries to answer.
  */
-import { newerQueueDefaults } from "../../../../src/common/api/queue-settings.js";
-import type { Taken } from "../../../../src/common/api/queues.js";
+import { newerQueueDefaults } from "../../../../src/common/api/queues/settings.js";
+import type { Taken } from "../../../../src/common/api/queues/queues.js";
 import { formatFor } from "../../../../src/common/formats.js";
 import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
 import { Holders } from "../../../../src/service/queues/holders.js";

@@ -4,7 +4,7 @@
  * of a tenant with fewer running jobs.
  */
 import type { AddedJob } from "../../../../src/client/core/queues/job-producer.js";
-import { priorities } from "../../../../src/common/api/queues.js";
+import { priorities } from "../../../../src/common/api/queues/queues.js";
 import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.js";
 import { isRefused } from "../call.js";
 import type { Call } from "../call.js";

@@ -1,5 +1,5 @@
 /** The part of a seed's plan that covers queues. */
-import type { QueueSettings } from "../../../../src/common/api/queues.js";
+import type { QueueSettings } from "../../../../src/common/api/queues/queues.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import type { Plan } from "../../plan.js";
 

@@ -2,10 +2,10 @@
  * The ledger's part for queues: every queue that ever existed, and each change of its jobs. One
  * entry can change a job several times, so this watches the single changes.
  */
-import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues.js";
+import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues/queues.js";
 import { crashError, expiryError } from "../../../../src/service/queues/crashes.js";
-import { QueueTable } from "../../../../src/state-machine/queues/queue-table.js";
-import type { Queue, QueueChange } from "../../../../src/state-machine/queues/queue-table.js";
+import { QueueTable } from "../../../../src/state-machine/queues/table.js";
+import type { Queue, QueueChange } from "../../../../src/state-machine/queues/table.js";
 import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
 import type { Moment, TrueLog, TrueRecord } from "../ledger.js";
 

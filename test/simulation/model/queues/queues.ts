@@ -3,8 +3,8 @@
  * each start of a handler, and job-history.ts each change of a job. After the faults, all jobs must
  * get done.
  */
-import type { QueueSettings, QueueStatus } from "../../../../src/common/api/queues.js";
-import { delayHeaders } from "../../../../src/common/api/queues.js";
+import type { QueueSettings, QueueStatus } from "../../../../src/common/api/queues/queues.js";
+import { delayHeaders } from "../../../../src/common/api/queues/queues.js";
 import type { Feature, Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";

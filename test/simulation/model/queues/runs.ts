@@ -2,8 +2,8 @@
  * Each call of a handler, and the checks at its start: the job is due and unfinished, it is the
  * next of its key, and no other handler holds it or its key. The queue has capacity for it.
  */
-import type { JobRules } from "../../../../src/common/api/job-options.js";
-import { priorities } from "../../../../src/common/api/queues.js";
+import type { JobRules } from "../../../../src/common/api/queues/job-options.js";
+import { priorities } from "../../../../src/common/api/queues/queues.js";
 import { crashError } from "../../../../src/service/queues/crashes.js";
 import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";

@@ -3,7 +3,7 @@
  * key's earlier records, or of a log that was deleted before. At `done`, none has the key either,
  * and no object in the bucket has any of it.
  */
-import type { Erasure } from "../../../../src/common/api/removal.js";
+import type { Erasure } from "../../../../src/common/api/cleaning/removal.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { SimulatedNode } from "../../../../src/testing/simulated/node.js";
 import { mayActAt } from "../call.js";

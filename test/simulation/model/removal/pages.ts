@@ -3,7 +3,7 @@
  * Each page is what the log had after one entry that was the newest during its call. A listing is
  * in the order of the keys' bytes, repeats no key, and misses none that exists throughout.
  */
-import { erasesKey } from "../../../../src/common/api/removal.js";
+import { erasesKey } from "../../../../src/common/api/cleaning/removal.js";
 import { decodeRecord } from "../../../../src/common/record.js";
 import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
 import { wideKeys } from "../../../../src/storage/keys/key-width.js";

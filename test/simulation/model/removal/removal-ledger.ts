@@ -2,7 +2,7 @@
 import type { Configuration } from "../../../../src/raft/index.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrites.js";
+import type { Rewrite } from "../../../../src/storage/commit-log/cleaning/segment-rewrites.js";
 import { segmentId, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import type { Moment, TrueRecord } from "../ledger.js";

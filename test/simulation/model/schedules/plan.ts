@@ -1,5 +1,5 @@
 /** The part of a seed's plan that covers schedules. */
-import type { ScheduleRule } from "../../../../src/common/api/schedules.js";
+import type { ScheduleRule } from "../../../../src/common/api/queues/schedules.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import type { Plan } from "../../plan.js";
 

@@ -2,11 +2,11 @@
  * The ledger's part for schedules: what was declared under each name, and which records were
  * appended for a planned time. It doesn't look at the times that the table keeps.
  */
-import { scheduledAtHeader } from "../../../../src/common/api/schedules.js";
+import { scheduledAtHeader } from "../../../../src/common/api/queues/schedules.js";
 import { decodeRecord } from "../../../../src/common/record.js";
 import type { LogRecord } from "../../../../src/common/record.js";
-import { ScheduleTable } from "../../../../src/state-machine/schedule-table.js";
-import type { ScheduleChange } from "../../../../src/state-machine/schedule-table.js";
+import { ScheduleTable } from "../../../../src/state-machine/queues/schedule-table.js";
+import type { ScheduleChange } from "../../../../src/state-machine/queues/schedule-table.js";
 import type { TrueLog, TrueRecord } from "../ledger.js";
 import type { QueueLedgerParts } from "../queues/queue-ledger.js";
 

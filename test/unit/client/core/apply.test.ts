@@ -6,7 +6,7 @@ import { partsOf } from "../../../../src/client/core/log-base.js";
 import { json } from "../../../../src/index.js";
 import type { ClusterSpec } from "../../../../src/index.js";
 import { intercept, useNode } from "./apply-world.js";
-import { clientKinds } from "./cursor-world.js";
+import { clientKinds } from "../cursors/world.js";
 
 const connect = useNode();
 const daily = { cron: "0  7 1 6 *", value: { kind: "digest" } };

@@ -10,7 +10,7 @@ import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode } from "../../../../src/index.js";
 import { all, fail, printed } from "../queues/cluster.js";
-import { clientKinds } from "./cursor-world.js";
+import { clientKinds } from "../cursors/world.js";
 
 const patiently = { timeout: 20_000 };
 let dataDir: string;

@@ -12,8 +12,8 @@ import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-re
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode } from "../../../../src/index.js";
-import { clientKinds } from "./cursor-world.js";
-import type { ClientKind } from "./cursor-world.js";
+import { clientKinds } from "../cursors/world.js";
+import type { ClientKind } from "../cursors/world.js";
 
 let directory: string;
 let node: EmbeddedNode;

@@ -13,8 +13,8 @@ import type { EmbeddedNode } from "../../../../src/index.js";
 import { decodeProduceRequest } from "../../../../src/wire/log-codec.js";
 import { recordToWire } from "../../../../src/wire/records.js";
 import { runWith } from "../../cli/proglog/run-with.js";
-import { clientKinds } from "./cursor-world.js";
-import type { ClientKind } from "./cursor-world.js";
+import { clientKinds } from "../cursors/world.js";
+import type { ClientKind } from "../cursors/world.js";
 
 const headers = { ["__proto__"]: "kept" };
 const asJson = '"__proto__":"kept"';

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/index.js";
 import { intercept, useNode } from "./apply-world.js";
-import { clientKinds } from "./cursor-world.js";
+import { clientKinds } from "../cursors/world.js";
 
 const connect = useNode();
 const yearly = { cron: "0 7 1 6 *", value: "a" };

@@ -12,7 +12,7 @@ import { z } from "zod";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode, NodeOptions } from "../../../../src/index.js";
-import { clientKinds } from "./cursor-world.js";
+import { clientKinds } from "../cursors/world.js";
 
 const Order = z.object({ value: z.number(), at: z.coerce.date().optional() });
 const patiently = { timeout: 20_000 };

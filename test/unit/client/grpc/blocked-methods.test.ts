@@ -2,10 +2,10 @@
 import { Metadata } from "@grpc/grpc-js";
 import { expect, test, vi } from "vitest";
 
-import { KeyReads } from "../../../../src/client/grpc/consume/key-reads.js";
+import { KeyReads } from "../../../../src/client/grpc/keys/reads.js";
 import { LogReads } from "../../../../src/client/grpc/consume/log-reads.js";
 import { resolveClientOptions } from "../../../../src/client/grpc/options.js";
-import { AtomicRequests } from "../../../../src/client/grpc/produce/atomic-requests.js";
+import { AtomicRequests } from "../../../../src/client/grpc/transactions/atomic-requests.js";
 import { LeaderWatch } from "../../../../src/client/grpc/produce/leader-watch.js";
 import { Features } from "../../../../src/common/api/features.js";
 import { fromServiceError, statusOfPage } from "../../../../src/wire/call-errors.js";

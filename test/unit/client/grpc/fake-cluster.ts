@@ -38,9 +38,9 @@ import type {
   ProduceBatchResponse,
 } from "../../../../src/gen/log/v1/log.js";
 import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
-import { spansIn } from "../../../../src/common/api/record-match.js";
+import { spansIn } from "../../../../src/common/api/keys/record-match.js";
 import { finish } from "../../../../src/common/work-budget.js";
-import { matchesIn, progressTo } from "../../../../src/service/records/match-reader.js";
+import { matchesIn, progressTo } from "../../../../src/service/keys/match-reader.js";
 import { Producers } from "../../../../src/state-machine/producers.js";
 import { logToWire } from "../../../../src/wire/logs.js";
 

@@ -5,8 +5,8 @@ import { expect, test } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { failureOf } from "../../../../src/client/core/queues/failure.js";
-import { errorSummary, jobErrorOf } from "../../../../src/common/api/job-error.js";
-import type { JobError } from "../../../../src/common/api/job-error.js";
+import { errorSummary, jobErrorOf } from "../../../../src/common/api/queues/job-error.js";
+import type { JobError } from "../../../../src/common/api/queues/job-error.js";
 import { RetryAfter } from "../../../../src/index.js";
 import { drained } from "../../../support/drained.js";
 import { surroundingsOf } from "../../cli/proglog/run-with.js";

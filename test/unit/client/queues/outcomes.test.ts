@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
-import { QueueTable, withOlderQueues } from "../../../../src/state-machine/queues/queue-table.js";
+import { QueueTable, withOlderQueues } from "../../../../src/state-machine/queues/table.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { start as startWorld } from "../../service/queues/world.js";
 import { fail, start } from "./cluster.js";

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { AtomicProducer } from "../../../../src/client/core/atomic/atomic-producer.js";
+import { AtomicProducer } from "../../../../src/client/core/transactions/atomic/atomic-producer.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { Transaction } from "../../../../src/index.js";
 import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/fixture.js";

@@ -10,7 +10,7 @@ import type { LogSettings } from "../../../../src/common/api/log-description.js"
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedStore } from "../../../../src/testing/simulated/bucket.js";
+import type { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.js";
 import type { TestCluster } from "../../../../src/testing/test-cluster.js";
 import { startBucketCluster } from "../../../support/bucket-cluster.js";
 import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";

@@ -3,7 +3,7 @@ import type { ClientReadableStream } from "@grpc/grpc-js";
 import { ServerWritableStreamImpl } from "@grpc/grpc-js/build/src/server-call.js";
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { isStub } from "../../../../src/common/api/removal.js";
+import { isStub } from "../../../../src/common/api/cleaning/removal.js";
 import { decodeBatch } from "../../../../src/common/record.js";
 import { Consistency } from "../../../../src/gen/log/v1/log.js";
 import type {

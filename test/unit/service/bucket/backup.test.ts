@@ -7,7 +7,7 @@ import { bucketLimits } from "../../../../src/service/bucket/limits.js";
 import { withChecksum } from "../../../../src/storage/bucket/objects.js";
 import type { TestNode } from "../../../../src/testing/index.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../src/testing/simulated/bucket.js";
+import { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.js";
 import { coreOf } from "../cleaning/world.js";
 import { restart as restartAll, runTask } from "./operator.js";
 import { dayMs, range, startWithBucket } from "./world.js";

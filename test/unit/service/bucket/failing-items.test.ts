@@ -6,7 +6,7 @@ import { RoundRobin } from "../../../../src/service/bucket/round-robin.js";
 import { Eraser } from "../../../../src/service/cleaning/eraser.js";
 import { BucketError, KeptObjects } from "../../../../src/storage/bucket/bucket.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { SimulatedBucket } from "../../../../src/testing/simulated/bucket.js";
+import { SimulatedBucket } from "../../../../src/testing/bucket/simulated-bucket.js";
 import { codesOf, runTask } from "./operator.js";
 import { startWithBucket } from "./world.js";
 

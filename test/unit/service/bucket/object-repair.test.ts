@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { present } from "../../../../src/common/assert.js";
 import { bucketLimits } from "../../../../src/service/bucket/limits.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../src/testing/simulated/bucket.js";
+import { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.js";
 import { startSource } from "../../restore/bucket/source.js";
 import type { Source } from "../../restore/bucket/source.js";
 import { codesOf, restart, runTask } from "./operator.js";

@@ -2,8 +2,8 @@
 import { expect, test, vi } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
-import { explainCleaning } from "../../../../src/service/explain/cleaning-findings.js";
-import type { CleaningTable } from "../../../../src/state-machine/cleaning-table.js";
+import { explainCleaning } from "../../../../src/service/cleaning/findings.js";
+import type { CleaningTable } from "../../../../src/state-machine/cleaning/table.js";
 import { hourMs, recordOf, start } from "./world.js";
 
 type World = Awaited<ReturnType<typeof start>>;

@@ -4,7 +4,7 @@ import { onTestFinished, vi } from "vitest";
 import { NodeCore } from "../../../../src/agent/node-core.js";
 import type { LogSettings } from "../../../../src/common/api/log-description.js";
 import type { In, Name } from "../../../../src/common/api/operations.js";
-import { isStub } from "../../../../src/common/api/removal.js";
+import { isStub } from "../../../../src/common/api/cleaning/removal.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { NewContent } from "../../../../src/common/record.js";
 import { everyLog } from "../../../../src/security/log-scope.js";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { LogScope } from "../../../../src/security/log-scope.js";
-import { withoutEvents } from "../../../../src/state-machine/queues/queue-table.js";
+import { withoutEvents } from "../../../../src/state-machine/queues/table.js";
 import { withoutRefusal } from "../../../../src/wire/call-errors.js";
 import { hourMs, named, start } from "./world.js";
 

@@ -1,7 +1,7 @@
 /** The events of a queue, as the leader's service and the state machine make them. */
 import { expect, test, vi } from "vitest";
 
-import type { JobEvent } from "../../../../src/common/api/job-events.js";
+import type { JobEvent } from "../../../../src/common/api/queues/job-events.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { RetryAfter } from "../../../../src/index.js";
 import { named, start } from "./world.js";

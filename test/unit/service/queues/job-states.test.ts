@@ -1,7 +1,7 @@
 /** Looking jobs up, cancelling them, limits for all workers, and keeping a key's newest job. */
 import { describe, expect, test } from "vitest";
 
-import type * as api from "../../../../src/common/api/queues.js";
+import type * as api from "../../../../src/common/api/queues/queues.js";
 import type { Job } from "./world.js";
 import { delayed, hourMs, named, start as startWorld } from "./world.js";
 

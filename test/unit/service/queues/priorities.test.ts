@@ -3,7 +3,7 @@ import { expect, test, vi } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { Progress } from "../../../../src/service/queues/progress.js";
-import { withoutPriorities } from "../../../../src/state-machine/queues/queue-table.js";
+import { withoutPriorities } from "../../../../src/state-machine/queues/table.js";
 import type { Job } from "./world.js";
 import { named, start } from "./world.js";
 

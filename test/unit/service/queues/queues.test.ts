@@ -1,7 +1,7 @@
 /** The rules of work queues, as the leader's service applies them, in virtual time. */
 import { describe, expect, test } from "vitest";
 
-import type * as api from "../../../../src/common/api/queues.js";
+import type * as api from "../../../../src/common/api/queues/queues.js";
 import type { Job } from "./world.js";
 import { delayed, hourMs, named, start } from "./world.js";
 

@@ -1,7 +1,7 @@
 /** The leader's search for the result of a job. */
 import { expect, test } from "vitest";
 
-import type { ResultRequest } from "../../../../src/common/api/job-results.js";
+import type { ResultRequest } from "../../../../src/common/api/queues/job-results.js";
 import { ResultSearch } from "../../../../src/service/queues/result-search.js";
 import { named, start } from "./world.js";
 

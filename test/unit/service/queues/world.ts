@@ -2,7 +2,7 @@
 import { expect, onTestFinished } from "vitest";
 
 import type { NodeCore } from "../../../../src/agent/node-core.js";
-import type * as api from "../../../../src/common/api/queues.js";
+import type * as api from "../../../../src/common/api/queues/queues.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { Queues } from "../../../../src/service/queues/queues.js";

@@ -3,14 +3,14 @@ import { isUtf8 } from "node:buffer";
 
 import { expect, onTestFinished } from "vitest";
 
-import type { KeyHistoryRequest, KeysRequest } from "../../../../src/common/api/key-pages.js";
+import type { KeyHistoryRequest, KeysRequest } from "../../../../src/common/api/keys/pages.js";
 import { countBefore } from "../../../../src/common/binary-search.js";
 import { erasureTombstone, holeOf } from "../../../../src/common/holes.js";
 import { encodeRecords, recordAttributes } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
-import { historyPage } from "../../../../src/service/records/key-history.js";
-import { keysPage } from "../../../../src/service/records/key-listing.js";
-import type { PageSource } from "../../../../src/service/records/key-pages.js";
+import { historyPage } from "../../../../src/service/keys/history.js";
+import { keysPage } from "../../../../src/service/keys/listing.js";
+import type { PageSource } from "../../../../src/service/keys/pages.js";
 import type { ErasureRow } from "../../../../src/storage/checkpoint/rows.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";

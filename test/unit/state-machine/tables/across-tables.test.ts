@@ -1,7 +1,7 @@
 /** Entries that concern several tables, and that a leader's checks can't rule out in advance. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import type { QueueSettings } from "../../../../src/common/api/queues.js";
+import type { QueueSettings } from "../../../../src/common/api/queues/queues.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import {
   encodeAtomic,

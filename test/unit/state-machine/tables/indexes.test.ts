@@ -1,8 +1,8 @@
 /** The indexes by which tables find a few rows follow every change. */
 import { expect, test } from "vitest";
 
-import { CursorTable } from "../../../../src/state-machine/cursor-table.js";
-import { ScheduleTable } from "../../../../src/state-machine/schedule-table.js";
+import { CursorTable } from "../../../../src/state-machine/cursors/table.js";
+import { ScheduleTable } from "../../../../src/state-machine/queues/schedule-table.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 
 test("cursors are found by log, by name, and while they are held", () => {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { BucketError } from "../../../../src/storage/bucket/bucket.js";
 import { ObjectReads } from "../../../../src/storage/bucket/object-reads.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { manualClock, settled } from "../simulated.js";
 

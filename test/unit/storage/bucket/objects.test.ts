@@ -20,7 +20,7 @@ import type { ReadKeyBytes } from "../../../../src/storage/bucket/segment-keys.j
 import { buildSegmentObject, decodeIndex } from "../../../../src/storage/bucket/segment-object.js";
 import { newWriterId, originOf, withMark } from "../../../../src/storage/bucket/writers.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { stampSlot } from "../../../../src/storage/frame.js";
 import { narrowKeys } from "../../../../src/storage/keys/key-width.js";

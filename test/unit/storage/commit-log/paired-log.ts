@@ -4,14 +4,17 @@ import { crc32 } from "node:zlib";
 import { present } from "../../../../src/common/assert.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
-import { CompactedFrames, removedBy } from "../../../../src/storage/commit-log/compacted-frames.js";
+import {
+  CompactedFrames,
+  removedBy,
+} from "../../../../src/storage/commit-log/cleaning/compacted-frames.js";
 import {
   compressAtOnce,
   writeCompressed,
 } from "../../../../src/storage/commit-log/compressed-file.js";
 import { segmentWith } from "../../../../src/storage/commit-log/obsolete-files.js";
 import type { SegmentId, SegmentRef } from "../../../../src/storage/commit-log/segment-ref.js";
-import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrites.js";
+import type { Rewrite } from "../../../../src/storage/commit-log/cleaning/segment-rewrites.js";
 import { logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { quickDisk } from "../simulated.js";

@@ -5,7 +5,10 @@ import { afterEach, expect, test, vi } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { decodeFrom, encodeRecords } from "../../../../src/common/record.js";
-import { CompactedFrames, removedBy } from "../../../../src/storage/commit-log/compacted-frames.js";
+import {
+  CompactedFrames,
+  removedBy,
+} from "../../../../src/storage/commit-log/cleaning/compacted-frames.js";
 import {
   compressAtOnce,
   writeCompressed,

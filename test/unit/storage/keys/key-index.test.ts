@@ -3,7 +3,7 @@
  */
 import { beforeEach, describe, expect, test } from "vitest";
 
-import type { KeyMatch } from "../../../../src/common/api/keys.js";
+import type { KeyMatch } from "../../../../src/common/api/keys/keys.js";
 import { encodeRecords, eachKey, rawKeyOf } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";

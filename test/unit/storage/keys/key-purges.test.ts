@@ -7,7 +7,7 @@ import { randomInteger } from "../../../../src/common/random.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { SegmentKeysBuilder } from "../../../../src/storage/bucket/segment-keys.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment-ref.js";
 import { offsetTrimmed } from "../../../../src/storage/commit-log/trimmed.js";
 import { DamageError } from "../../../../src/storage/damage.js";

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
 import { SegmentKeysBuilder } from "../../../../src/storage/bucket/segment-keys.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
 import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
 import { gatedDisk } from "../gated-disk.js";

@@ -14,7 +14,7 @@ import { sparesDirectory } from "../../../../../src/restore/bucket/missing-files
 import { restoreFromBucket } from "../../../../../src/restore/bucket/restore-from-bucket.js";
 import type { BucketRestoreParts } from "../../../../../src/restore/bucket/restore-from-bucket.js";
 import { Replay } from "../../../../../src/restore/replay.js";
-import type { BucketChange } from "../../../../../src/state-machine/bucket-table.js";
+import type { BucketChange } from "../../../../../src/state-machine/bucket/table.js";
 import { encodeCommand, encodeParts } from "../../../../../src/state-machine/command.js";
 import { BackupWriter } from "../../../../../src/storage/backup-file.js";
 import {
@@ -37,7 +37,7 @@ import { frameKinds, stampSlot } from "../../../../../src/storage/frame.js";
 import { readIdentity } from "../../../../../src/storage/identity.js";
 import { narrowKeys } from "../../../../../src/storage/keys/key-width.js";
 import { SeededRandom } from "../../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../../src/testing/simulated/bucket.js";
+import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.js";
 import { SimulatedCheckpoints } from "../../../../../src/testing/simulated/checkpoints.js";
 import { manualClock, quickDisk } from "../../../storage/simulated.js";
 

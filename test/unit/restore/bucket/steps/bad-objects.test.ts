@@ -8,7 +8,7 @@ import { forgetCluster } from "../../../../../src/restore/bucket/forget-cluster.
 import { downloadMissing } from "../../../../../src/restore/bucket/missing-files.js";
 import { removeCountMax } from "../../../../../src/storage/bucket/bucket.js";
 import { DamageError } from "../../../../../src/storage/damage.js";
-import { SimulatedStore } from "../../../../../src/testing/simulated/bucket.js";
+import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.js";
 import { quickDisk } from "../../../storage/simulated.js";
 import { clusterId, firstState, indexesOf, startBackup } from "./backup-fixture.js";
 

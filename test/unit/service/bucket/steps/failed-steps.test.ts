@@ -8,7 +8,7 @@ import { ObjectRepair } from "../../../../../src/service/bucket/object-repair.js
 import { ReadBack } from "../../../../../src/service/bucket/read-back.js";
 import { readRange } from "../../../../../src/service/bucket/verify-object.js";
 import { baseName } from "../../../../../src/storage/bucket/objects.js";
-import { SimulatedStore } from "../../../../../src/testing/simulated/bucket.js";
+import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.js";
 import { refusedWith } from "../../../../support/refused.js";
 import { quickDisk } from "../../../storage/simulated.js";
 import { entriesName, localAt, nameAt, newBase, startTerm } from "./term-fixture.js";

@@ -19,8 +19,8 @@ import { bucketLimits } from "../../../../../src/service/bucket/limits.js";
 import { Notes } from "../../../../../src/service/bucket/notes.js";
 import { Offloading } from "../../../../../src/service/bucket/offloading.js";
 import { stateOf } from "../../../../../src/service/bucket/term.js";
-import { BucketTable } from "../../../../../src/state-machine/bucket-table.js";
-import type { BucketChange } from "../../../../../src/state-machine/bucket-table.js";
+import { BucketTable } from "../../../../../src/state-machine/bucket/table.js";
+import type { BucketChange } from "../../../../../src/state-machine/bucket/table.js";
 import { encodeCommand, encodeParts } from "../../../../../src/state-machine/command.js";
 import {
   baseName,
@@ -41,11 +41,11 @@ import type {
   DefaultRetention,
 } from "../../../../../src/storage/checkpoint/checkpoint.js";
 import type { RetiredRow } from "../../../../../src/storage/checkpoint/rows.js";
-import type { StoredRef } from "../../../../../src/storage/commit-log/eviction/remote-segments.js";
+import type { StoredRef } from "../../../../../src/storage/commit-log/bucket/remote-segments.js";
 import type { SegmentId, SegmentRef } from "../../../../../src/storage/commit-log/segment.js";
 import { frameKinds, stampSlot } from "../../../../../src/storage/frame.js";
 import { SeededRandom } from "../../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../../src/testing/simulated/bucket.js";
+import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.js";
 import { manualClock, settled } from "../../../storage/simulated.js";
 
 export const nowMs = 1e10;

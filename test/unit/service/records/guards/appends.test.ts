@@ -1,14 +1,14 @@
 /** What a leader proposes, waits for and refuses, while its state changes under an append. */
 import { describe, expect, test, vi } from "vitest";
 
-import { keyConditionsMax } from "../../../../../src/common/api/keys.js";
-import type { KeyCondition } from "../../../../../src/common/api/keys.js";
+import { keyConditionsMax } from "../../../../../src/common/api/keys/keys.js";
+import type { KeyCondition } from "../../../../../src/common/api/keys/keys.js";
 import { ProglogError } from "../../../../../src/common/errors.js";
 import { erasureTombstone, holeOf, withoutErasures } from "../../../../../src/common/holes.js";
 import { encodeRecords } from "../../../../../src/common/record.js";
 import type { AppendRequest } from "../../../../../src/service/api.js";
-import { AtomicAppends } from "../../../../../src/service/records/atomic-appends.js";
-import { InFlightKeys } from "../../../../../src/service/records/in-flight-keys.js";
+import { AtomicAppends } from "../../../../../src/service/transactions/atomic-appends.js";
+import { InFlightKeys } from "../../../../../src/service/keys/in-flight-keys.js";
 import { namedProducer, producerFrom } from "../../../../../src/service/records/producer.js";
 import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
 import { SeriesAppends } from "../../../../../src/service/records/series-appends.js";

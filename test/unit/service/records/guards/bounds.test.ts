@@ -1,10 +1,10 @@
 /** The limits of a series and of `last`, and what `last` does if the index changes under it. */
 import { expect, test, vi } from "vitest";
 
-import { lastMax } from "../../../../../src/common/api/keys.js";
+import { lastMax } from "../../../../../src/common/api/keys/keys.js";
 import { seriesCountMax } from "../../../../../src/common/api/series.js";
-import { readKey } from "../../../../../src/service/records/key-read.js";
-import { newestOffsets } from "../../../../../src/service/records/newest-of-key.js";
+import { readKey } from "../../../../../src/service/keys/read.js";
+import { newestOffsets } from "../../../../../src/service/keys/newest-of-key.js";
 import { SeriesAppends } from "../../../../../src/service/records/series-appends.js";
 import { DamageError } from "../../../../../src/storage/damage.js";
 import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";

@@ -6,10 +6,10 @@ import { decodeBatch, encodeRecords } from "../../../../../src/common/record.js"
 import type { RecordBatch } from "../../../../../src/common/record.js";
 import type { StreamRequest } from "../../../../../src/service/api.js";
 import { ReaderMemory } from "../../../../../src/service/readers/reader-memory.js";
-import { readKey } from "../../../../../src/service/records/key-read.js";
-import { MatchReader } from "../../../../../src/service/records/match-reader.js";
-import { newestOffsets } from "../../../../../src/service/records/newest-of-key.js";
-import { searchPage, streamTo } from "../../../../../src/service/records/search.js";
+import { readKey } from "../../../../../src/service/keys/read.js";
+import { MatchReader } from "../../../../../src/service/keys/match-reader.js";
+import { newestOffsets } from "../../../../../src/service/keys/newest-of-key.js";
+import { searchPage, streamTo } from "../../../../../src/service/keys/search.js";
 import { batchesOf, Tails } from "../../../../../src/service/records/tails.js";
 import { offsetTrimmed } from "../../../../../src/storage/commit-log/trimmed.js";
 import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";

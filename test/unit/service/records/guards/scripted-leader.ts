@@ -9,7 +9,7 @@ import { encodeRecords } from "../../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../../src/common/record.js";
 import { WorkBudget } from "../../../../../src/common/work-budget.js";
 import type { AppendDone, Appended } from "../../../../../src/replica/proposals.js";
-import { KeyGuard } from "../../../../../src/service/records/key-guard.js";
+import { KeyGuard } from "../../../../../src/service/keys/guard.js";
 import type { ReplicatedLogParts } from "../../../../../src/service/records/log-handle.js";
 import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
 import type { Append } from "../../../../../src/state-machine/command.js";
@@ -84,7 +84,7 @@ export function scriptedLeader() {
     keys: {
       find: () => index,
       open: async () => index,
-      later: { find: vi.fn(), reach: index.follow },
+      later: { find: vi.fn(), reach: index.catchUp },
     },
     addresses: { current: (member: object) => member },
     status: () => ({ leaderId: "n", configuration: { voters: [memberOf("n")], learners: [] } }),

@@ -1,0 +1,256 @@
+/**
+ * `proglog schedules`: shows, sets, runs and deletes schedules.
+ *
+ * `set` replaces the whole schedule. So it needs the rule and the value each time.
+ */
+import type { Argv } from "yargs";
+
+import { formatDuration } from "../../../common/text/duration.js";
+import { UsageError } from "../../../common/usage-error.js";
+import { hasCode } from "../../../client/core/errors.js";
+import { JsonValue } from "../../../client/grpc/record.js";
+import type {
+  ListedSchedule,
+  Schedule,
+  ScheduleRule,
+} from "../../../common/api/queues/schedules.js";
+import { everyMsRange } from "../../../common/api/queues/schedules.js";
+import { ProglogError } from "../../../common/errors.js";
+import { mapConcurrent } from "../../../common/map-concurrent.js";
+import { timestampText } from "../../../http/response/representation.js";
+import type { SplitArguments } from "../../proglog-node/node-flags.js";
+import type { ProglogCommand, Session } from "../command.js";
+import { noneIfForbidden } from "../command.js";
+import { exitCodes } from "../exit-codes.js";
+import {
+  durationOf,
+  integerOf,
+  isOn,
+  logAdvice,
+  logFlag,
+  pairsOf,
+  textFlag,
+  textOf,
+} from "../flags.js";
+import { isJson } from "../json-lines.js";
+import { notePartition } from "../kafka/partition-notes.js";
+import { escapeLine, valueText } from "./lines.js";
+import { tableLines } from "../table.js";
+
+const setFlags = {
+  cron: { ...textFlag, describe: 'set: when it runs: "0 6 * * *"' },
+  "time-zone": { ...textFlag, describe: "set: for --cron; by default UTC" },
+  every: { ...textFlag, describe: "set: an interval instead of --cron: 5m" },
+  key: { ...textFlag, describe: "set: key of its records; by default its name" },
+  header: { ...textFlag, describe: "set: header as name=value; repeat it for more" },
+  "value-json": { boolean: true, describe: "set: store the value as JSON" },
+} as const;
+
+const actions = ["list", "show", "set", "run", "delete"];
+const titles = ["LOG", "NAME", "RULE", "KEY", "NEXT", "LAST", "OFFSET", "VALUE"];
+/** Each value takes a request, so a longer list has none. A list shows only the start of each. */
+const listedValues = { countMax: 1000, lengthMax: 60 };
+
+/** Does an action. Returns its result for `--json`, and the lines for people. */
+type Step = (session: Session) => Promise<readonly [result: object, lines: readonly string[]]>;
+
+export const schedulesCommand: ProglogCommand = {
+  usage: "schedules [action] [name] [value]",
+  takesLog: true,
+  summary: "List, set, run or delete schedules",
+  examples: [
+    ["proglog schedules", "schedules of all logs"],
+    ["proglog schedules --log reports", "their next and last runs"],
+    ['proglog schedules set daily go --cron "0 6 * * *"', "append go at 06:00 UTC"],
+    ["proglog schedules set poll tick --every 5s", "append tick every 5 s"],
+    ["proglog schedules run daily", "append one run now"],
+    ["proglog schedules delete poll", "its records stay"],
+  ],
+  actions,
+  addFlags: (yargs: Argv) =>
+    yargs
+      .positional("action", { type: "string", describe: actions.join(", ") })
+      .positional("name", { type: "string", describe: "Name of the schedule" })
+      .positional("value", { type: "string", describe: "set: the value of its records" })
+      .options({ log: logFlag, ...setFlags })
+      .option("all", { boolean: true, describe: "list: all logs, despite $PROGLOG_LOG" })
+      .option("limit", { ...textFlag, describe: "list: how many; by default all" })
+      .option("json", { boolean: true, describe: "Print JSON" }),
+  plan: (split) => {
+    const step = stepOf(split);
+    return async (session) => {
+      const [result, lines] = await step(session);
+      for (const line of isOn(split, "json") ? [JSON.stringify(result)] : lines) {
+        await session.output.line(escapeLine(line));
+      }
+      if (!isOn(split, "all")) await notePartition(session);
+      return exitCodes.done;
+    };
+  },
+};
+
+/** @throws UsageError */
+function stepOf(split: SplitArguments): Step {
+  const { action = "list", name, value } = split;
+  if (typeof action !== "string" || !actions.includes(action)) {
+    const range = actions.join(", ");
+    throw new UsageError(
+      `Unknown action ${JSON.stringify(action)} for schedules; use ${range}. ${logAdvice}`,
+    );
+  }
+  const stray = Object.keys(setFlags).find((flag) => flag in split && action !== "set");
+  if (stray !== undefined) throw new UsageError(`schedules ${action} doesn't take --${stray}.`);
+  if (isOn(split, "all") && (action !== "list" || "log" in split)) {
+    throw new UsageError("--all only lists schedules, and takes no --log.");
+  }
+  if (action === "list") {
+    const limit = integerOf(split, "limit", { min: 0, max: Number.MAX_SAFE_INTEGER });
+    if (name === undefined) return async (session) => list(split, limit, session);
+    throw new UsageError(
+      `schedules list shows all schedules of the log; it takes no name. ${logAdvice}`,
+    );
+  }
+  if ("limit" in split) throw new UsageError(`schedules ${action} doesn't take --limit.`);
+  if (typeof name !== "string") {
+    throw new UsageError(`schedules ${action} needs the name of a schedule.`);
+  }
+  if (action === "set") return setStep(split, name);
+  if (value !== undefined) throw new UsageError(`schedules ${action} takes no value.`);
+  if (action === "show") return async (session) => show(name, session);
+  if (action === "run") return async (session) => run(name, session);
+  return async ({ client, logName, timeoutMs, stopping: signal }) => {
+    if (await client.log(logName).unschedule(name, { timeoutMs, signal })) {
+      return [{ deleted: name }, [`deleted ${name}`]];
+    }
+    throw unknownSchedule({ log: logName, name });
+  };
+}
+
+type Named = Pick<Schedule, "log" | "name">;
+
+function unknownSchedule({ log, name }: Named): ProglogError {
+  const detail = `The log ${log} has no schedule ${JSON.stringify(name)}.`;
+  return new ProglogError("unknown-schedule", detail);
+}
+
+async function run(name: string, session: Session): ReturnType<Step> {
+  const { client, logName, timeoutMs, stopping: signal } = session;
+  const { offset } = await client.log(logName).runSchedule(name, { timeoutMs, signal });
+  return [{ offset }, [`appended a run of ${name} at offset ${offset}`]];
+}
+
+async function show(name: string, session: Session): ReturnType<Step> {
+  const named = { log: session.logName, name };
+  const schedule = await withContent(named, session);
+  if (schedule === undefined) throw unknownSchedule(named);
+  const rows = rowOf(schedule).map((cell, at) => [titles[at]?.toLowerCase() ?? "", cell]);
+  const headers = Object.entries(schedule.content?.headers ?? {});
+  return [schedule, tableLines([...rows, ...headers.map((pair) => ["header", pair.join("=")])])];
+}
+
+async function withContent(
+  { log, name }: Named,
+  { client, timeoutMs, stopping: signal }: Session,
+): Promise<ListedSchedule | undefined> {
+  // Loading the client's code at the start would slow down the help.
+  const { calls } = (await import("../../../client/core/log-base.js")).partsOf(client);
+  const { schedules } = await calls.run({ timeoutMs, signal }, [], async (limits) =>
+    calls.ask("listSchedules", { log, name }, limits),
+  );
+  // Release 0.4.0 ignores the name.
+  return schedules.find((schedule) => schedule.name === name);
+}
+
+async function list(
+  split: SplitArguments,
+  limit: number | undefined,
+  session: Session,
+): ReturnType<Step> {
+  const { client, logName, timeoutMs, stopping: signal, context } = session;
+  const hasLog = "log" in split || (context.env["PROGLOG_LOG"] ?? "") !== "";
+  const all =
+    hasLog && !isOn(split, "all")
+      ? await client.log(logName).schedules({ timeoutMs, signal })
+      : await allSchedules(session);
+  const some = all.slice(0, limit);
+  const schedules =
+    some.length > listedValues.countMax
+      ? some
+      : await mapConcurrent(some, async (one) => (await withContent(one, session)) ?? one);
+  const rows = [titles, ...schedules.map((schedule) => rowOf(schedule, listedValues.lengthMax))];
+  const hasOthers = schedules.some(({ log }) => log !== logName);
+  return [schedules, tableLines(hasOthers ? rows : rows.map((row) => row.slice(1)))];
+}
+
+/** Leaves out the logs that the token may not read, and those that are deleted meanwhile. */
+async function allSchedules({ client, timeoutMs, stopping: signal }: Session): Promise<Schedule[]> {
+  const limits = { timeoutMs, signal };
+  const lists = await mapConcurrent(await client.logs(limits), async ({ name }) => {
+    try {
+      return await client.log(name).schedules(limits);
+    } catch (error) {
+      if (hasCode(error, "unknown-log") || hasCode(error, "permission-denied")) return [];
+      throw error;
+    }
+  });
+  return lists.flat();
+}
+
+function rowOf(schedule: ListedSchedule, lengthMax = Infinity): string[] {
+  const { name, cron, timeZone = "UTC", everyMs = 0, key, nextMs, lastMs, lastOffset } = schedule;
+  const rule = cron === undefined ? `every ${formatDuration(everyMs)}` : `${cron} in ${timeZone}`;
+  const last = lastMs === null ? "-" : timestampText(lastMs);
+  const { log, content } = schedule;
+  const value = content ? valueText(Buffer.from(content.message, "base64")) : "-";
+  const start = value.length > lengthMax ? `${value.slice(0, lengthMax)}…` : value;
+  return [log, name, rule, key, timestampText(nextMs), last, String(lastOffset ?? "-"), start];
+}
+
+/** @throws UsageError */
+function setStep(split: SplitArguments, name: string): Step {
+  const { value: text } = split;
+  if (typeof text !== "string") {
+    throw new UsageError("schedules set needs a name, and the value to append on each run.");
+  }
+  if (isOn(split, "value-json") && !isJson(text)) {
+    throw new UsageError(`${JSON.stringify(text)} isn't JSON, which --value-json needs.`);
+  }
+  const value = isOn(split, "value-json") ? new JsonValue(text) : text;
+  const rule = ruleOf(split);
+  const record = { key: textOf(split, "key"), headers: pairsOf(split, "header") };
+  return async ({ client, logName, timeoutMs, stopping: signal }) => {
+    const limits = { timeoutMs, signal };
+    const log = client.log(logName);
+    const before = await log.schedules(limits).catch(noneIfForbidden);
+    const schedule = await log
+      .schedule(name, rule, value, { ...record, ...limits })
+      .catch(nameFlag);
+    const next = `next runs at ${timestampText(schedule.nextMs)}`;
+    return before?.some((known) => known.name === name) === false
+      ? [{ ...schedule, created: true }, [`created ${name}, which ${next}`]]
+      : [schedule, [`${name} ${next}`]];
+  };
+}
+
+/** @throws UsageError */
+function ruleOf(split: SplitArguments): ScheduleRule {
+  const cron = textOf(split, "cron");
+  const timeZone = textOf(split, "time-zone");
+  const everyMs = durationOf(split, "every", everyMsRange);
+  if ((cron === undefined) === (everyMs === undefined)) {
+    throw new UsageError("schedules set needs either --cron or --every.");
+  }
+  if (cron === undefined && timeZone !== undefined) {
+    throw new UsageError("--time-zone needs --cron. It has no effect on --every.");
+  }
+  return { cron, timeZone, everyMs };
+}
+
+/**
+ * Only the leader can judge a cron expression or a zone. Its error names the field, not the flag.
+ */
+function nameFlag(error: unknown): never {
+  if (!(error instanceof ProglogError) || error.code !== "invalid-request") throw error;
+  const message = error.message.replace(/^cron /, "--cron ").replace(/^timeZone /, "--time-zone ");
+  throw message === error.message ? error : new UsageError(message);
+}

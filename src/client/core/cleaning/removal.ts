@@ -1,0 +1,139 @@
+/**
+ * Compacts a log and erases keys, for both clients.
+ *
+ * Invariant: an erasure names exactly the key that the program gave. Nothing is turned into text.
+ */
+import { partitionName, topicOf } from "../../../common/api/log-description.js";
+import type {
+  Compaction,
+  CompactRequest,
+  Erasure,
+  ErasuresPage,
+} from "../../../common/api/cleaning/removal.js";
+import { callSafely, printFirstError } from "../../../common/callbacks.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { CallOptions, Calls } from "../calls.js";
+import { beforeChange, hasCode, invalid } from "../errors.js";
+import { LogLookup } from "../log-lookup.js";
+import { checkKey } from "../keys/options.js";
+import type { Deadline } from "../retries.js";
+
+/** Options of `compact`. */
+export interface CompactOptions {
+  /** Aborts the call, which throws the signal's reason. The compaction continues. */
+  readonly signal?: AbortSignal | undefined;
+  /**
+   * How long to wait for the compaction to finish, in milliseconds. By default, the call waits for
+   * as long as the cluster answers.
+   */
+  readonly timeoutMs?: number | undefined;
+  /** Called with the progress about once a second, and when the compaction finishes. */
+  readonly onProgress?: ((compaction: Compaction) => unknown) | undefined;
+}
+
+/** How long the leader may hold one call. */
+const pollMs = 1000;
+
+/** The pass over one partition. */
+interface Pass {
+  readonly place: { readonly log: string; readonly logId: number };
+  state: Compaction;
+}
+
+export async function compactLog(log: LogLookup, options: CompactOptions): Promise<Compaction> {
+  const { calls } = log;
+  const { clock, readTimeoutMs } = calls.parts;
+  const compact = async ({ signal, deadlineMs }: Deadline): Promise<Compaction> => {
+    const { timeoutMs, onProgress } = options;
+    if (onProgress !== undefined && typeof (onProgress as unknown) !== "function") {
+      throw invalid("Option onProgress must be a function.");
+    }
+    const untilMs = timeoutMs === undefined ? Infinity : deadlineMs;
+    const limits = (): Deadline => ({
+      signal,
+      deadlineMs: timeoutMs === undefined ? clock.now() + readTimeoutMs : untilMs,
+    });
+    const onFailure = printFirstError("onProgress");
+    const passes = await startPasses(log, limits);
+    for (;;) {
+      const whole = sumOf(passes);
+      callSafely(() => onProgress?.({ ...whole }), onFailure);
+      const pass = passes.find(({ state }) => !state.isDone);
+      if (pass === undefined) return whole;
+      const waitMs = Math.min(pollMs, Math.ceil(untilMs - clock.now()));
+      if (waitMs <= 0) throw lateError(whole);
+      const request = { ...pass.place, offset: pass.state.offset, waitMs };
+      pass.state = await poll(calls, request, limits());
+    }
+  };
+  return log.change(options, ["onProgress"], compact);
+}
+
+/** Starts a pass over the log, and over the further partitions if it is the first of a topic. */
+async function startPasses(log: LogLookup, limits: () => Deadline): Promise<[Pass, ...Pass[]]> {
+  const { calls, name } = log;
+  const start = async (partition: LogLookup): Promise<Pass> => {
+    const place = await beforeChange(partition.place(limits()));
+    return { place, state: await poll(calls, { ...place, waitMs: 0 }, limits()) };
+  };
+  const passes: [Pass, ...Pass[]] = [await start(log)];
+  if (topicOf(name) !== name) return passes;
+  const { partitions = 1 } = await calls.ask("findLog", { log: name }, limits());
+  for (let partition = 1; partition < partitions; partition += 1) {
+    passes.push(await start(new LogLookup(partitionName(name, partition), calls)));
+  }
+  return passes;
+}
+
+/** Retrying is harmless, so an unknown outcome is reported as `unavailable`. */
+async function poll(calls: Calls, request: CompactRequest, limits: Deadline): Promise<Compaction> {
+  return calls.ask("compactLog", request, limits).catch((cause: unknown) => {
+    if (!hasCode(cause, "outcome-unknown")) throw cause;
+    const detail = `If the compaction has started, it keeps running. ${cause.message}`;
+    throw new ProglogError("unavailable", detail, { outcome: null, cause });
+  });
+}
+
+function sumOf(passes: readonly [Pass, ...Pass[]]): Compaction {
+  const sum = (field: "progress" | "bytes"): number =>
+    passes.reduce((total, { state }) => total + state[field], 0);
+  return {
+    offset: passes[0].state.offset,
+    isDone: passes.every(({ state }) => state.isDone),
+    progress: sum("progress") / passes.length,
+    bytes: sum("bytes"),
+  };
+}
+
+function lateError({ progress }: Compaction): ProglogError {
+  const percent = Math.floor(progress * 100);
+  const detail = `The call timed out. The compaction is at ${percent} %, and keeps running.`;
+  return new ProglogError("unavailable", detail, { outcome: null });
+}
+
+export async function eraseKey(
+  log: LogLookup,
+  given: string | Uint8Array,
+  options: CallOptions,
+): Promise<Erasure> {
+  const erase = async (limits: Deadline): Promise<Erasure> => {
+    // The caller may change the bytes between tries.
+    const key = given instanceof Uint8Array ? new Uint8Array(given) : checkKey(given);
+    return log.calls.ask("erase", { ...(await beforeChange(log.place(limits))), key }, limits);
+  };
+  return log.change(options, [], erase);
+}
+
+export async function listErasures(log: LogLookup, options: CallOptions): Promise<Erasure[]> {
+  const list = async (limits: Deadline): Promise<Erasure[]> => {
+    const place = await log.place(limits);
+    const erasures: Erasure[] = [];
+    for (let from: number | null | undefined; from !== null;) {
+      const page: ErasuresPage = await log.calls.ask("listErasures", { ...place, from }, limits);
+      erasures.push(...page.erasures);
+      from = page.next;
+    }
+    return erasures;
+  };
+  return log.run(options, [], list);
+}

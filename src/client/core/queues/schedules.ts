@@ -1,0 +1,150 @@
+/**
+ * Creates, lists, runs and deletes a log's schedules, for both clients. The client checks the types
+ * in a rule, but only the leader can validate a cron expression or a time zone.
+ */
+import { hasRules, headersOfRules, ruleNames } from "../../../common/api/queues/job-options.js";
+import type { JobRules } from "../../../common/api/queues/job-options.js";
+import type {
+  PutScheduleRequest,
+  Schedule,
+  ScheduleRule,
+  SchedulesPage,
+} from "../../../common/api/queues/schedules.js";
+import { slipIn } from "../../../common/api/queues/rule-slips.js";
+import { everyMsRange } from "../../../common/api/queues/schedules.js";
+import { millisecondsHint } from "../../../common/text/duration.js";
+import type { CallOptions, Calls } from "../calls.js";
+import { beforeChange, hasCode, invalid } from "../errors.js";
+import type { LogLookup } from "../log-lookup.js";
+import { refuseUnknownOptions } from "../options/known-options.js";
+import { checkRecord, json, JsonValue, warnOfLoss } from "../options/record-input.js";
+import type { RecordInput, RecordValue } from "../options/record-input.js";
+import { warnOnce } from "../options/undefined-options.js";
+import type { Deadline } from "../retries.js";
+
+/** Options of `schedule`. The key of the records is the schedule's name by default. */
+export interface ScheduleOptions extends CallOptions, JobRules, Omit<RecordInput, "value"> {}
+
+/** The value of a schedule in an untyped log. A plain object or an array is stored as JSON. */
+export type ScheduleValue = RecordValue | object;
+
+/**
+ * Encodes plain objects and arrays as JSON. Others, such as a `Map` or a promise, would lose their
+ * content.
+ */
+export function untypedValueOf(value: unknown): RecordValue {
+  // A test runner may have its own `Object`, so the prototype isn't compared.
+  const isObject = typeof value === "object" && value !== null;
+  const isPlain = isObject && Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
+  // `checkRecord` refuses what isn't a value.
+  return isPlain || Array.isArray(value) ? json(value) : (value as RecordValue);
+}
+
+export async function putSchedule(
+  log: LogLookup,
+  { name, rule, value }: { name: string; rule: ScheduleRule; value: RecordValue },
+  options: ScheduleOptions,
+): Promise<Schedule> {
+  const put = async (limits: Deadline): Promise<Schedule> => {
+    const asked = { name: checkName(name), ...checkRule(rule), ...contentOf(value, options) };
+    warnOfLoss(log, value);
+    warnOfSlip(log.calls, asked);
+    const logId = await beforeChange(log.find(limits, "linearizable", "append"));
+    if (hasRules(options)) await log.calls.requireJobOptions(log.name, limits);
+    const request = { ...asked, log: log.name, logId };
+    return (await log.calls.ask("putSchedule", request, limits)).schedule;
+  };
+  return log.change(options, ["key", "headers", ...ruleNames], put, {
+    log: log.name,
+    schedule: name,
+  });
+}
+
+/** Warns if a rule probably doesn't mean what it seems to. */
+export function warnOfSlip(calls: Calls, rule: ScheduleRule): void {
+  const slip = slipIn(rule);
+  if (slip !== undefined) warnOnce(calls, slip);
+}
+
+export async function listSchedules(log: LogLookup, options: CallOptions): Promise<Schedule[]> {
+  const list = async (limits: Deadline): Promise<Schedule[]> => {
+    const place = await log.place(limits);
+    const schedules: Schedule[] = [];
+    for (let after: string | null | undefined; after !== null;) {
+      const page: SchedulesPage = await log.calls.ask("listSchedules", { ...place, after }, limits);
+      schedules.push(...page.schedules);
+      after = page.next;
+    }
+    return schedules;
+  };
+  return log.run(options, [], list);
+}
+
+export async function deleteSchedule(
+  log: LogLookup,
+  name: string,
+  options: CallOptions,
+): Promise<boolean> {
+  const remove = async (limits: Deadline): Promise<boolean> => {
+    const request = { name: checkName(name), ...(await beforeChange(log.place(limits))) };
+    try {
+      await log.calls.ask("deleteSchedule", request, limits);
+      return true;
+    } catch (error) {
+      if (!hasCode(error, "unknown-schedule")) throw error;
+      // A try without an answer has most likely deleted it.
+      return error.outcome === "unknown";
+    }
+  };
+  return log.change(options, [], remove, { log: log.name, schedule: name });
+}
+
+export async function runSchedule(
+  log: LogLookup,
+  name: string,
+  options: CallOptions,
+): Promise<{ readonly offset: number }> {
+  const run = async (limits: Deadline): Promise<{ readonly offset: number }> => {
+    const request = { name: checkName(name), ...(await beforeChange(log.place(limits))) };
+    const idempotencyKey = log.calls.parts.random.uuid();
+    return log.calls.ask("runSchedule", { ...request, idempotencyKey }, limits);
+  };
+  return log.change(options, [], run, { log: log.name, schedule: name });
+}
+
+function checkName(name: unknown): string {
+  if (typeof name === "string" && /^(?!\.\.?$)[\w.-]{1,249}$/.test(name)) return name;
+  throw invalid("The name of a schedule has 1 to 249 letters, digits, dots, hyphens and _.");
+}
+
+/** @throws ProglogError `invalid-request` */
+export function checkRule(rule: ScheduleRule): ScheduleRule {
+  if (Object(rule) !== rule) throw invalid("The rule must be an object with cron or everyMs.");
+  refuseUnknownOptions(rule, ["cron", "timeZone", "everyMs"]);
+  const { cron, timeZone, everyMs } = rule;
+  const { minimum, maximum } = everyMsRange;
+  if ((cron === undefined) === (everyMs === undefined)) {
+    throw invalid("A schedule needs either cron or everyMs.");
+  }
+  for (const [field, text] of Object.entries<unknown>({ cron, timeZone })) {
+    if (text !== undefined && typeof text !== "string") throw invalid(`${field} must be a string.`);
+  }
+  if (everyMs === undefined) return { cron, timeZone };
+  if (timeZone !== undefined) throw invalid("timeZone needs cron. It has no effect on everyMs.");
+  if (Number.isInteger(everyMs) && everyMs >= minimum && everyMs <= maximum) return { everyMs };
+  const hint = millisecondsHint(everyMs);
+  throw invalid(`everyMs must be an integer from ${minimum} to ${maximum}. ${hint}`);
+}
+
+/** Copies the record, because the caller may change it between tries. */
+function contentOf(
+  value: RecordValue,
+  { key, headers: given, ...rules }: ScheduleOptions,
+): Pick<PutScheduleRequest, "value" | "json" | "key" | "headers"> {
+  const own = checkRecord({ value, key, headers: given });
+  const headers = hasRules(rules) ? { ...own, ...headersOfRules(rules) } : own;
+  const content = value instanceof JsonValue ? value.text : value;
+  const bytes =
+    typeof content === "string" ? new TextEncoder().encode(content) : new Uint8Array(content);
+  return { value: bytes, json: value instanceof JsonValue, key, headers };
+}

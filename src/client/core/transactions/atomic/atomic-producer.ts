@@ -1,0 +1,511 @@
+/**
+ * Sends the atomic appends of a client, and retries each until it is answered.
+ *
+ * Invariants: each producer id has at most one call in flight, because unary requests can overtake
+ * each other. A call that may have been applied is retried with the same sequence and `since`.
+ *
+ * Object literals here put the spread last. On Node.js 20, adding fields after a spread makes the
+ * object slow to use.
+ */
+import { unlessAborted } from "../../../../common/abort.js";
+import { bytesOfAtomic, inPart } from "../../../../common/api/transactions/atomic.js";
+import type {
+  AtomicReceipt,
+  AtomicRequest,
+  RequestPart,
+} from "../../../../common/api/transactions/atomic.js";
+import { operations } from "../../../../common/api/operations.js";
+import { assert, present } from "../../../../common/assert.js";
+import { ProglogError } from "../../../../common/errors.js";
+import { Semaphore } from "../../../../common/semaphore.js";
+import type { TraceSource } from "../../active-trace.js";
+import { afterAppends } from "../../appends/append-order.js";
+import { Delivery, namedIn, unsent } from "../../appends/delivery.js";
+import type { StopReason, Verdict } from "../../appends/delivery.js";
+import { fence } from "../../appends/fence.js";
+import type { KnownPosition } from "../../appends/known-position.js";
+import { commitWeight, fullWeight, Workload } from "../../appends/workload.js";
+import type { Readiness } from "../../appends/workload.js";
+import type { Calls, OpenCall } from "../../calls.js";
+import type { PendingStep } from "../../cursors/joined-moves.js";
+import type { Offer, SharedAppend } from "../../cursors/offers.js";
+import { errorIn } from "../../error-context.js";
+import { notApplied } from "../../errors.js";
+import type { Markable } from "../../keys/markers.js";
+import { LogLookup } from "../../log-lookup.js";
+import { checkAppendOptions, fieldOf } from "../../options/append-options.js";
+import type { AfterLoop, AfterStep, BaseAppendOptions } from "../../options/append-options.js";
+import { refuseUnknownOptions } from "../../options/known-options.js";
+import { warnOfUndefined } from "../../options/undefined-options.js";
+import { copiesMs } from "../../producer-pool.js";
+import { withRetries } from "../../retries.js";
+import type { Deadline, Rules, Try } from "../../retries.js";
+import { warnOfStrayWrite } from "../stray-writes.js";
+import { checkParts } from "./parts.js";
+import type { CheckedPart, Encode } from "./parts.js";
+
+const optionNames = ["after", "idempotencyKey", "timeoutMs", "signal"] as const;
+
+/** Options of `produceAtomic`. `CursorItem` is a record from a consumer with a cursor. */
+export type BaseAtomicOptions<CursorItem> = Pick<
+  BaseAppendOptions<CursorItem>,
+  (typeof optionNames)[number]
+>;
+
+interface Options extends BaseAtomicOptions<{ readonly offset: number }> {
+  /** Only for `commit`: it carries several transactions. */
+  readonly isShared?: boolean;
+}
+
+/** The transport of atomic appends, which the gRPC and HTTP clients each implement. */
+export interface AtomicWire<Records> {
+  readonly encode: Encode<Records>;
+  /**
+   * Decodes a `piece` that holds one record, as a read would. Its offset and timestamp are
+   * placeholders.
+   */
+  decode(piece: unknown): Markable;
+  /** Puts the records of several calls into one part. */
+  join(pieces: readonly unknown[]): Records;
+  readonly position: KnownPosition;
+  /** Waits until a try may be sent. @throws ProglogError; the signal's reason. */
+  prepare?(one: Try): Promise<void>;
+  /** Makes one try. @throws ProglogError; the signal's reason. */
+  send(server: string, request: AtomicRequest<Records>, one: Try): Promise<AtomicReceipt>;
+  loopOf(after: object): AfterLoop;
+  readonly traceparent: TraceSource;
+  /** Limits on the number and the total size of unsettled calls. */
+  readonly callsMax: number;
+  readonly bytesMax: number;
+}
+
+/**
+ * The size of the pool of producer ids, which is bounded because the cluster remembers only a
+ * limited number of them. Further calls wait for an idle id.
+ */
+const producersMax = 64;
+/** The largest request that any node accepts, regardless of its record size limit. */
+const requestBytesMax = (16 * 1024 + 64) * 1024;
+/** A try's timeout grows by one millisecond per this many bytes, which allows for 2 Mbit/s. */
+const bytesPerMs = 250;
+/**
+ * `ready()` waits once this many calls or bytes are unsettled, or at half of the client's limits if
+ * that is less.
+ */
+const highWater = { calls: 8 * producersMax, bytes: 4 * 1024 * 1024 };
+
+/** A failure that is older than the longest try explains nothing. */
+const failureMsMax = 10_000;
+
+/** The size limits of a shared append (cursors/shared-moves.ts). */
+const sharedMax = { records: 1000, bytes: 256 * 1024 };
+
+interface Producer {
+  readonly id: string;
+  sequence: number;
+  /**
+   * True if this id has an abandoned request. It isn't reused, because it may get fenced
+   * (appends/producer-ids.ts).
+   */
+  isRetired?: true;
+}
+
+/** One call, with all its tries. */
+interface Sending<Records> {
+  readonly parts: readonly CheckedPart<Records>[];
+  /** The calls of a shared append. Undefined for a single call. */
+  readonly calls?: SharedAppend["calls"];
+  /**
+   * True if it serves several calls. It's then retried only while an earlier try may have been
+   * applied. After a refusal, each call continues by itself, with its own deadline and outcome.
+   */
+  readonly isShared: boolean;
+  readonly bytes: number;
+  readonly delivery: Delivery;
+  /** What to do after the latest try. Undefined before the first try. */
+  verdict?: Verdict;
+}
+
+export class AtomicProducer<Records extends { readonly length: number }> {
+  readonly #calls: Calls;
+  readonly wire: AtomicWire<Records>;
+  /** Admits one call per producer id. Its queue needs no limit, because `callsMax` bounds it. */
+  readonly #permits = new Semaphore({ placesMax: producersMax, waitingMax: Infinity });
+  readonly #idle: Producer[] = [];
+  readonly #workload = new Workload();
+  /** The client's own `ready()` covers all atomic appends. */
+  readonly #readiness: Readiness;
+  #bytes = 0;
+  /** Why the latest try has failed, if the cause is temporary. */
+  #failure: { readonly error: ProglogError; readonly atMs: number } | undefined;
+
+  constructor({ calls, readiness }: LogLookup, wire: AtomicWire<Records>) {
+    this.#calls = calls;
+    this.wire = wire;
+    this.#readiness = readiness;
+    calls.sendShared = async (append) => this.#sendShared(append);
+  }
+
+  /** Why commits are failing for now. Undefined if the latest try got a final answer. */
+  get lastError(): ProglogError | undefined {
+    const { error, atMs = -Infinity } = this.#failure ?? {};
+    return this.#calls.parts.clock.now() - atMs < failureMsMax ? error : undefined;
+  }
+
+  /** @throws ProglogError whose `outcome` says what happened to all parts. */
+  produce(given: unknown, options: Options): Promise<AtomicReceipt> {
+    const calls = this.#calls;
+    let parts: readonly CheckedPart<Records>[] = [];
+    // Validate inside this callback, so that bad input keeps the cursor from passing `after`.
+    const send = async (move?: PendingStep): Promise<AtomicReceipt> => {
+      refuseUnknownOptions(options, optionNames);
+      checkAppendOptions(options);
+      warnOfUndefined(calls, "append", options);
+      parts = checkParts(given, calls, this.wire.encode);
+      warnOfStrayWrite(calls, "append", parts[0]?.lookup.context);
+      const step =
+        move &&
+        afterAppends(
+          move,
+          parts.flatMap(({ lookup }) => lookup.order.all),
+        );
+      return this.#attend(parts, options, step);
+    };
+    const start = async ({ after }: Options): Promise<AtomicReceipt> =>
+      after === undefined ? send() : this.wire.loopOf(after).append(after.offset + 1, calls, send);
+    const call = start(Object(options) as Options).finally(() => calls.atomics.delete(call));
+    calls.atomics.set(call, parts);
+    return call;
+  }
+
+  /**
+   * Sends the writes of a transaction, which has already waited for earlier calls.
+   *
+   * @throws the errors of `produce`.
+   */
+  commit(
+    parts: readonly CheckedPart<Records>[],
+    options: Options,
+    step: Promise<AfterStep> | undefined,
+  ): Promise<AtomicReceipt> {
+    const { atomics } = this.#calls;
+    // `then()` copies the promise without its `turn`, because it's too late to share an append.
+    const call = this.#attend(parts, options, step?.then());
+    atomics.set(call, parts);
+    return call.finally(() => atomics.delete(call));
+  }
+
+  async #attend(
+    parts: readonly CheckedPart<Records>[],
+    options: Options,
+    move: PendingStep | undefined,
+  ): Promise<AtomicReceipt> {
+    try {
+      return await this.#calls.attend(this.#run(parts, options, move));
+    } catch (error) {
+      // If the error doesn't concern a specific part, it names the first log.
+      throw errorIn(error, { ...parts[0]?.lookup.context });
+    }
+  }
+
+  async #run(
+    parts: readonly CheckedPart<Records>[],
+    options: Options,
+    move: PendingStep | undefined,
+  ): Promise<AtomicReceipt> {
+    const { clock, deliveryTimeoutMs } = this.#calls.parts;
+    const { idempotencyKey, signal, timeoutMs = deliveryTimeoutMs, isShared = false } = options;
+    const written = parts.filter(({ count }) => count > 0).map(({ lookup }) => lookup);
+    const named = namedIn(written, idempotencyKey, this.#calls.unknownOutcomes);
+    const delivery = new Delivery({ named, parts });
+    const bytes = bytesOfAtomic({ parts });
+    const sending: Sending<Records> = { parts, isShared, bytes, delivery };
+    this.#checkCapacity(sending);
+    const deadlineMs = clock.now() + timeoutMs;
+    const traceparent = this.wire.traceparent();
+    const call: Offer["call"] & { isSettled: boolean } = {
+      deadlineMs,
+      traceparent,
+      delivery: unsent,
+      isSettled: false,
+    };
+    const { share, result } = offer(sending, call, move);
+    const leave = this.#admit(sending, move, share);
+    const givenUp = (ending: StopReason): ProglogError => {
+      call.isSettled = true;
+      return (call.delivery === unsent ? delivery : call.delivery).givenUp(ending);
+    };
+    let last: ProglogError | undefined;
+    let open: OpenCall | undefined;
+    const late = (): ProglogError =>
+      givenUp({
+        type: "late",
+        waitedMs: timeoutMs,
+        last,
+        clientError: this.#calls.parts.transport.lastError,
+      });
+    const timer = clock.setTimer(timeoutMs, () => open?.abort(late()));
+    try {
+      open = this.#calls.begin(signal);
+      const limits = {
+        signal: open.signal,
+        deadlineMs,
+        traceparent,
+        onFailure: (error: ProglogError) => void (last = notApplied(error)),
+      };
+      const found = await Promise.all(parts.map((part, at) => findLog(part, at, limits)));
+      // Wait for the cursor before taking a producer from the pool, or the pool can deadlock.
+      const step = move && (await unlessAborted(Promise.race([result, move]), limits.signal));
+      if (step instanceof ProglogError) throw (sending.verdict = step);
+      if (step !== undefined && "results" in step) return step;
+      const request = { parts: found, idempotencyKey, ...fieldOf(step) };
+      const receipt = await this.#sendWithProducer(sending, request, limits);
+      delivery.told("applied");
+      // Without an idempotency key, a duplicate is only the client's own retry, so don't report it.
+      const isRetry = receipt.duplicate && idempotencyKey === undefined;
+      return isRetry ? { ...receipt, duplicate: false } : receipt;
+    } catch (error) {
+      delivery.told(sending.verdict instanceof ProglogError ? sending.verdict.outcome : null);
+      if (sending.verdict instanceof ProglogError) throw sending.verdict;
+      if (signal?.aborted === true) throw givenUp({ type: "aborted", reason: signal.reason });
+      if (this.#calls.isClosed) throw givenUp({ type: "closed", what: "client" });
+      throw sending.verdict === undefined && call.delivery === unsent ? notApplied(error) : late();
+    } finally {
+      call.isSettled = true;
+      leave();
+      timer.cancel();
+      open?.end();
+    }
+  }
+
+  /** Sends a shared append (cursors/shared-moves.ts). @throws ProglogError */
+  async #sendShared({
+    cursor,
+    delivery,
+    calls,
+    ended,
+    ...given
+  }: SharedAppend): Promise<AtomicReceipt> {
+    const { clock } = this.#calls.parts;
+    const parts = given.parts.map(({ count, ...part }) => {
+      const { lookup } = part;
+      assert(lookup instanceof LogLookup, "an offered log is a lookup");
+      const records = this.wire.join(part.records);
+      return { lookup, log: lookup.name, logId: lookup.id, records, count, hasJobOptions: false };
+    });
+    const bytes = bytesOfAtomic({ parts });
+    const sending: Sending<Records> = { parts, calls, isShared: true, bytes, delivery };
+    const startMs = clock.now();
+    const open = this.#calls.begin();
+    void ended.then(() => open.abort(endedError()));
+    const limits = {
+      signal: open.signal,
+      deadlineMs: calls.reduce((ms, { deadlineMs }) => Math.max(ms, deadlineMs), 0),
+      traceparent: calls.find(({ traceparent }) => traceparent !== undefined)?.traceparent,
+    };
+    try {
+      const sent = parts.map(({ log, logId, records, count }) => ({ log, logId, records, count }));
+      return await this.#sendWithProducer(sending, { parts: sent, cursor }, limits);
+    } catch (error) {
+      if (sending.verdict instanceof ProglogError) throw sending.verdict;
+      if (this.#calls.isClosed) throw delivery.givenUp({ type: "closed", what: "client" });
+      const last = ProglogError.from(error);
+      throw delivery.givenUp({ type: "late", waitedMs: clock.now() - startMs, last });
+    } finally {
+      open.end();
+    }
+  }
+
+  /** @throws ProglogError `record-too-large`, `overloaded` */
+  #checkCapacity({ bytes }: Sending<Records>): void {
+    if (bytes > requestBytesMax) {
+      const detail = "The append is over 16 MiB, so no node accepts it.";
+      throw new ProglogError("record-too-large", detail, { fields: { bytesMax: requestBytesMax } });
+    }
+    const isFull = this.#bytes > 0 && this.#bytes + bytes > this.wire.bytesMax;
+    if (isFull || this.#calls.atomics.size >= this.wire.callsMax) {
+      const detail = "Too many atomic appends are waiting in this client. Await ready() first.";
+      throw new ProglogError("overloaded", detail);
+    }
+  }
+
+  /** Adds a call to the byte count and the workloads. Returns a function that removes it again. */
+  #admit(
+    { parts, bytes }: Sending<Records>,
+    move: PendingStep | undefined,
+    commitShare: number,
+  ): () => void {
+    const loopWeight = Math.ceil(commitShare * commitWeight);
+    this.#bytes += bytes;
+    const share = Math.max(
+      1 / Math.min(highWater.calls, this.wire.callsMax / 2),
+      bytes / Math.min(highWater.bytes, this.wire.bytesMax / 2),
+    );
+    const weight = Math.ceil(share * fullWeight);
+    const loop = move?.turn?.moves.workload;
+    this.#workload.add(weight, this.#readiness);
+    loop?.add(loopWeight, this.#readiness);
+    for (const { lookup } of parts) {
+      this.#workload.throttle(lookup.readiness);
+      loop?.throttle(lookup.readiness);
+    }
+    return () => {
+      this.#bytes -= bytes;
+      this.#workload.remove(weight);
+      loop?.remove(loopWeight);
+    };
+  }
+
+  /** Waits for an idle producer, and sends the call with it. */
+  #sendWithProducer(
+    sending: Sending<Records>,
+    request: AtomicRequest<Records>,
+    limits: Deadline,
+  ): Promise<AtomicReceipt> {
+    return this.#permits.run(limits.signal, async () => {
+      while (this.#idle.at(-1)?.isRetired === true) this.#idle.pop();
+      // The cluster tracks ids that start with ~ separately from those that programs choose.
+      const own = this.#idle.pop() ?? { id: `~${this.#calls.parts.random.uuid()}`, sequence: 0 };
+      try {
+        for (;;) {
+          const [producerId, sequence] = [own.id, own.sequence++];
+          sending.delivery.takeName = () => {
+            own.isRetired = true;
+            return { id: producerId, sequence };
+          };
+          const hasKey = request.idempotencyKey !== undefined;
+          const named = hasKey ? request : { producerId, sequence, ...request };
+          const receipt = await this.#send(sending, named, limits);
+          if (receipt !== undefined) return receipt;
+        }
+      } finally {
+        this.#idle.push(own);
+      }
+    });
+  }
+
+  /** @returns undefined if the call needs a new sequence. */
+  async #send(
+    sending: Sending<Records>,
+    request: AtomicRequest<Records>,
+    limits: Deadline,
+  ): Promise<AtomicReceipt | undefined> {
+    const { clock, transport } = this.#calls.parts;
+    const row: Omit<Rules, "waitMs"> = operations.produceAtomic;
+    const rules = { waitMs: Math.floor(sending.bytes / bytesPerMs), ...row };
+    const { position } = this.wire;
+    const { delivery, parts, calls } = sending;
+    let { clusterId } = position;
+    const check = async (error: ProglogError): Promise<void> => {
+      position.hearRefusal(clusterId, error);
+      parts[Number(error.fields["part"])]?.lookup.note(error);
+      sending.verdict = delivery.failed(error);
+      this.#failure = sending.verdict === "retry" ? { error, atMs: clock.now() } : undefined;
+      if (sending.verdict === "fence") {
+        sending.verdict = delivery.errorAfterFence(
+          error,
+          await fenceAtomic(parts, request, limits),
+        );
+      }
+      if (calls !== undefined && sending.verdict !== "renumber") {
+        // A proxy may block atomic appends without a clear error. So fence a shared append that is
+        // stuck, which lets its calls be sent separately.
+        const isStuck = delivery.unsureCount >= (sending.verdict === "retry" ? 2 : 1);
+        if (isStuck && (await fenceAtomic(parts, request, limits))) delivery.markFenced();
+      }
+      if (sending.isShared && sending.verdict !== "renumber" && !delivery.mayBeApplied)
+        sending.verdict = error.outcome === "applied" ? error : notApplied(error);
+      if (sending.verdict !== "retry") throw error;
+    };
+    const tryAt = async (server: string, one: Try): Promise<AtomicReceipt> => {
+      await this.wire.prepare?.(one);
+      const isFirst = delivery.isNamed && sending.verdict === undefined;
+      if (isFirst && position.isStale) await unlessAborted(position.renew(), one.signal);
+      one.signal.throwIfAborted();
+      // A settled call has reported `not_applied`, so its records must not be sent.
+      if (!delivery.mayBeApplied && calls?.some(({ isSettled }) => isSettled) === true)
+        throw endedError();
+      clusterId = position.clusterId;
+      sending.verdict = "retry";
+      delivery.begin(position.value);
+      const timeoutMs = copiesMs(one.timeoutMs);
+      return this.wire.send(server, { timeoutMs, since: delivery.since, ...request }, one);
+    };
+    try {
+      const route = { check, ...transport.route() };
+      const receipt = await withRetries({ clock, route, rules }, limits, tryAt);
+      this.#failure = undefined;
+      return receipt;
+    } catch (error) {
+      if (sending.verdict !== "renumber") throw error;
+      sending.verdict = "retry";
+      return undefined;
+    }
+  }
+}
+
+function endedError(): ProglogError {
+  return new ProglogError("unavailable", "Another call in the same request has already failed.");
+}
+
+/**
+ * Offers a call to its consumer for a shared append, unless it has conditions or an idempotency
+ * key.
+ *
+ * @returns The call's expected share of a commit, and a promise that resolves only if a shared
+ *   append settles the call.
+ */
+function offer(
+  { parts, bytes, delivery }: Sending<unknown>,
+  call: Offer["call"],
+  move: PendingStep | undefined,
+): { share: number; result: Promise<AtomicReceipt | ProglogError> } {
+  let share = 1;
+  const result = new Promise<AtomicReceipt | ProglogError>((settle) => {
+    const turn = move?.turn;
+    if (turn === undefined || delivery.isNamed || !parts.every(isPlain)) return;
+    const count = parts.reduce((sum, part) => sum + part.count, 0);
+    share = turn.moves.offer(turn, {
+      call,
+      producer: call,
+      parts,
+      share: Math.max(bytes / sharedMax.bytes, count / sharedMax.records),
+      gates: parts.flatMap(({ lookup }) => lookup.order.gatesFor(turn.moves)),
+      isReady: () => parts.every((part) => !part.hasJobOptions || part.lookup.calls.hasJobOptions),
+      recordsOf: (nth) => parts[nth]?.piece,
+      settle,
+    });
+  });
+  return { share, result };
+}
+
+function isPlain({ count, expectedOffset, ifUnchanged }: CheckedPart<unknown>): boolean {
+  return count > 0 && (expectedOffset ?? ifUnchanged) === undefined;
+}
+
+/** Looks up or creates the log of a part, and waits while appends to that log are on hold. */
+async function findLog<Records>(
+  { lookup, log, records, count, expectedOffset, ifUnchanged, hasJobOptions }: CheckedPart<Records>,
+  part: number,
+  limits: Deadline,
+): Promise<RequestPart<Records>> {
+  try {
+    await lookup.findForAppend(limits);
+    if (hasJobOptions) await lookup.calls.requireJobOptions(log, limits);
+    while (lookup.hold !== undefined) await unlessAborted(lookup.hold, limits.signal);
+    return { log, logId: lookup.id, records, count, expectedOffset, ifUnchanged };
+  } catch (error) {
+    throw limits.signal.aborted ? error : inPart(error, { part, log: lookup.name });
+  }
+}
+
+/** Fences the call's sequence in one of its logs, which keeps all parts from being applied. */
+async function fenceAtomic(
+  parts: readonly CheckedPart<unknown>[],
+  { producerId: id, sequence }: AtomicRequest<unknown>,
+  { signal }: Deadline,
+): Promise<boolean> {
+  assert(id !== undefined && sequence !== undefined, "a call without a key has a sequence");
+  const written = parts.find(({ count }) => count > 0);
+  return fence(present(written, "a call has records").lookup, { id, sequence }, { signal });
+}

@@ -1,0 +1,64 @@
+/**
+ * Reads the newest record of a key with one request. A key's whole history always comes from a
+ * consumer, because a page shows no progress while it waits for the bucket.
+ *
+ * If the request is refused, or its answer is incomplete, a consumer takes over. That has the rules
+ * for trims, damage, slow links and older releases.
+ */
+import type { KeyReadRequest } from "../../../common/api/keys/keys.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { FirstRecords } from "../../core/keys/key-stream.js";
+import type { LogLookup } from "../../core/log-lookup.js";
+import type { Deadline } from "../../core/retries.js";
+import { dataPath } from "../bindings.js";
+import { notOfNode } from "../errors.js";
+import { recordOf } from "../record.js";
+import type { HttpConsumedRecord } from "../record.js";
+import { toJson } from "../servers.js";
+import type { FetchTransport } from "../transport.js";
+
+type First = FirstRecords<HttpConsumedRecord>;
+
+export class HttpKeyReads {
+  readonly #transport: FetchTransport;
+
+  constructor(transport: FetchTransport) {
+    this.#transport = transport;
+  }
+
+  /**
+   * @returns Undefined if a consumer must take over.
+   * @throws ProglogError if no server has answered by the deadline; the signal's reason.
+   */
+  async read(
+    log: LogLookup,
+    { key, last }: KeyReadRequest,
+    limits: Deadline,
+  ): Promise<First | undefined> {
+    if (last === undefined) return undefined;
+    const query = new URLSearchParams({ key, last: `${last}` });
+    await log.find(limits, "linearizable", "loop");
+    return this.#page(dataPath(log, `from=earliest&${query.toString()}`), limits);
+  }
+
+  async #page(path: string, limits: Deadline): Promise<First | undefined> {
+    const begun = { count: 0 };
+    try {
+      return await this.#transport.get(path, limits, async (answer) => {
+        begun.count += 1;
+        return firstOf(await toJson(answer));
+      });
+    } catch (error) {
+      if (limits.signal.aborted || !(error instanceof ProglogError)) throw error;
+      // The time is over, and a consumer wouldn't get an answer either.
+      if (error.retryable && begun.count === 0) throw error;
+      return undefined;
+    }
+  }
+}
+
+function firstOf(page: unknown): First {
+  const { messages, next, endOffset } = Object(page) as Readonly<Record<string, unknown>>;
+  if (!Array.isArray(messages) || typeof next !== "number") throw notOfNode();
+  return { records: messages.map((one) => recordOf(one)), isWhole: next >= Number(endOffset) };
+}

@@ -1,0 +1,302 @@
+/**
+ * The table of a queue's settings. Checks, OpenAPI, flags, the dashboard, backups and the check for
+ * older servers all follow this table.
+ */
+import { ProglogError } from "../../errors.js";
+import { formatFor } from "../../formats.js";
+import { millisecondsHint } from "../../text/duration.js";
+
+/** The settings of a queue. */
+export interface QueueSettings {
+  /** How many times a job is tried before it is dead. Default 5, at most 1000. */
+  readonly attempts: number;
+  /** The delay before the first retry. It doubles with each further retry. Default 1 s. */
+  readonly backoffMs: number;
+  /** The maximum retry delay. Default 10 minutes. Neither this nor `backoffMs` can exceed a day. */
+  readonly backoffMsMax: number;
+  /** How long a worker holds a job without a renewal. Default 10 s, from 100 ms to an hour. */
+  readonly leaseMs: number;
+  /** How long a dead job is kept. Default 14 days. */
+  readonly deadMs: number;
+  /**
+   * With `key` (the default), the jobs of one key run one after the other; with `none`,
+   * concurrently.
+   */
+  readonly order: "key" | "none";
+  /** True: no job starts. Default false. */
+  readonly paused: boolean;
+  /** Maximum number of jobs that all workers together run at once; 0 is no limit. Default 0. */
+  readonly activeMax?: number;
+  /**
+   * Maximum number of attempts that start in any period of `startsPerMs`; 0 is no limit. Default 0.
+   */
+  readonly startsMax?: number;
+  /** The period of `startsMax`. Default 1 s, at most a day. */
+  readonly startsPerMs?: number;
+  /**
+   * With `newest`, a job is dropped if the log has a later record with its key. Needs `keys`.
+   * Default `all`.
+   */
+  readonly only?: "all" | "newest";
+  /**
+   * True: jobs start in `priority` order. Jobs with the same key then stay in order only if they
+   * have the same priority. Default false.
+   */
+  readonly priorities?: boolean;
+  /**
+   * The name of a log with `keys`, which receives a `JobEvent` whenever an attempt ends. Default
+   * null, which is off.
+   */
+  readonly events?: string | null;
+  /**
+   * A job's key up to this string, such as `/`, names its tenant. The tenant with the fewest
+   * running jobs starts the next one. Default null, which is off.
+   */
+  readonly tenantSeparator?: string | null;
+  /**
+   * Maximum number of jobs that one tenant runs at once; 0 is no limit. Needs `tenantSeparator`.
+   * Default 0.
+   */
+  readonly tenantActiveMax?: number;
+  /**
+   * The minimum time between two starts of one tenant. Needs `tenantSeparator`. Default 0, at most
+   * a minute.
+   */
+  readonly tenantIntervalMs?: number;
+}
+
+export type QueueSettingName = keyof QueueSettings;
+
+interface Range {
+  readonly minimum: number;
+  readonly maximum: number;
+}
+
+type Kind =
+  /** A `limit` of 0 is no limit. */
+  | { readonly kind: "count" | "limit" | "duration"; readonly range: Range }
+  /** `choices` has each value, with the dashboard's text for it. */
+  | { readonly kind: "choice"; readonly choices: Readonly<Record<string, string>> }
+  /** A `log` is the name of one, and a `separator` is a short string. Both may be null. */
+  | { readonly kind: "switch" | "log" | "separator" };
+
+export type QueueSettingRow = Kind & {
+  readonly default: number | string | boolean | null;
+  /** The first level of servers that knows it (api-version.ts). */
+  readonly since: number;
+  /** The first disk format that stores it. */
+  readonly format: number;
+  /** Its flag of `proglog queues set`, which also names its line in `queues show`. */
+  readonly flag?: { readonly name: string; readonly help: string };
+  /** Its label in the dashboard's form. */
+  readonly title?: string;
+};
+
+const dayMs = 24 * 60 * 60 * 1000;
+const first = { since: 3, format: formatFor.queues } as const;
+const second = { since: 4, format: formatFor.newerQueues } as const;
+const ofTenants = { since: 11, format: formatFor.tenants } as const;
+const separatorLengthMax = 8;
+
+/** Add rows at the end, because answers and stored settings have this order. */
+export const queueSettings = {
+  attempts: {
+    kind: "count",
+    range: { minimum: 1, maximum: 1000 },
+    default: 5,
+    ...first,
+    flag: { name: "attempts", help: "maximum attempts per job" },
+    title: "Attempts",
+  },
+  backoffMs: {
+    kind: "duration",
+    range: { minimum: 0, maximum: dayMs },
+    default: 1000,
+    ...first,
+    flag: { name: "backoff", help: "initial retry delay, such as 1s" },
+    title: "Initial backoff",
+  },
+  backoffMsMax: {
+    kind: "duration",
+    range: { minimum: 0, maximum: dayMs },
+    default: 600_000,
+    ...first,
+    flag: { name: "backoff-max", help: "maximum retry delay, such as 10m" },
+    title: "Maximum backoff",
+  },
+  leaseMs: {
+    kind: "duration",
+    range: { minimum: 100, maximum: 3_600_000 },
+    default: 10_000,
+    ...first,
+    flag: { name: "lease", help: "how long an unresponsive worker keeps a job" },
+    title: "Lease",
+  },
+  deadMs: {
+    kind: "duration",
+    range: { minimum: 1, maximum: 36_500 * dayMs },
+    default: 14 * dayMs,
+    ...first,
+    flag: { name: "keep-dead", help: "retention of dead jobs, such as 14d" },
+    title: "Dead job retention",
+  },
+  order: {
+    kind: "choice",
+    choices: { key: "by key", none: "none" },
+    default: "key",
+    ...first,
+    flag: { name: "order", help: "key or none" },
+    title: "Order",
+  },
+  // It has commands and a button of its own.
+  paused: { kind: "switch", default: false, ...first },
+  activeMax: {
+    kind: "limit",
+    range: { minimum: 0, maximum: 1_000_000 },
+    default: 0,
+    ...second,
+    flag: { name: "active-max", help: "global concurrency; 0 is no limit" },
+    title: "Concurrency limit",
+  },
+  startsMax: {
+    kind: "limit",
+    range: { minimum: 0, maximum: 1_000_000_000 },
+    default: 0,
+    ...second,
+    flag: { name: "starts-max", help: "rate limit, in jobs per period; 0 is no limit" },
+    title: "Rate limit",
+  },
+  startsPerMs: {
+    kind: "duration",
+    range: { minimum: 1, maximum: dayMs },
+    default: 1000,
+    ...second,
+    flag: { name: "starts-per", help: "the period of --starts-max, such as 1s" },
+    title: "Rate limit window",
+  },
+  only: {
+    kind: "choice",
+    choices: { all: "all", newest: "only the newest" },
+    default: "all",
+    ...second,
+    flag: { name: "only", help: "all, or newest job of a key" },
+    title: "Jobs run per key",
+  },
+  priorities: {
+    kind: "switch",
+    default: false,
+    since: 6,
+    format: formatFor.jobOptions,
+    flag: { name: "priorities", help: "start urgent jobs first" },
+    title: "Priorities",
+  },
+  // The dashboard has a dialog of its own for it.
+  events: {
+    kind: "log",
+    default: null,
+    since: 7,
+    format: formatFor.queueEvents,
+    flag: { name: "events", help: "log for events; --no-events: none" },
+  },
+  tenantSeparator: {
+    kind: "separator",
+    default: null,
+    ...ofTenants,
+    flag: { name: "tenant-separator", help: "ends a key's tenant; --no-tenant-separator: none" },
+    title: "Tenant separator",
+  },
+  tenantActiveMax: {
+    kind: "limit",
+    range: { minimum: 0, maximum: 1_000_000 },
+    default: 0,
+    ...ofTenants,
+    flag: { name: "tenant-active-max", help: "concurrency of each tenant; 0 is no limit" },
+    title: "Concurrency limit per tenant",
+  },
+  // A new leader waits for one interval, so a longer one would stop the queue after each election.
+  tenantIntervalMs: {
+    kind: "duration",
+    range: { minimum: 0, maximum: 60_000 },
+    default: 0,
+    ...ofTenants,
+    flag: { name: "tenant-interval", help: "time between a tenant's starts, such as 200ms" },
+    title: "Interval per tenant",
+  },
+} as const satisfies Record<QueueSettingName, QueueSettingRow>;
+
+export const queueSettingNames = Object.keys(queueSettings) as readonly QueueSettingName[];
+
+/** The rows of the table. Those that are named come first, and the others keep their order. */
+export function queueSettingRows(
+  ...leading: readonly QueueSettingName[]
+): (QueueSettingRow & { readonly name: QueueSettingName })[] {
+  const names = new Set([...leading, ...queueSettingNames]);
+  return Array.from(names, (name) => ({ name, ...queueSettings[name] }));
+}
+
+function defaultsOf(isWanted: (row: QueueSettingRow) => boolean): unknown {
+  const rows = queueSettingRows().filter(isWanted);
+  return Object.fromEntries(rows.map((row) => [row.name, row.default]));
+}
+
+type NewerName = {
+  [Name in QueueSettingName]: (typeof queueSettings)[Name] extends typeof first ? never : Name;
+}[QueueSettingName];
+
+/** The defaults of the settings that every queue stores. */
+export const queueDefaults = defaultsOf((row) => row.format === first.format) as QueueSettings;
+
+/** The defaults of the other settings. A queue stores only those that are set. */
+export const newerQueueDefaults = defaultsOf((row) => row.format > first.format) as Required<
+  Pick<QueueSettings, NewerName>
+>;
+
+/** The first disk format that stores these settings. A default holds even if it isn't stored. */
+export function formatForQueue(settings: Partial<QueueSettings>): number {
+  const changed = queueSettingRows().filter(
+    (row) => settings[row.name] !== undefined && settings[row.name] !== row.default,
+  );
+  return Math.max(first.format, ...changed.map((row) => row.format));
+}
+
+/** Copies the settings that this disk format stores. */
+export function settingsInFormat<Given extends Partial<QueueSettings>>(
+  format: number,
+  settings: Given,
+): Given {
+  const newer = queueSettingNames.filter((name) => queueSettings[name].format > format);
+  const kept = Object.entries(settings).filter(([name]) => !newer.some((one) => one === name));
+  return Object.fromEntries(kept) as Given;
+}
+
+/**
+ * A missing value passes.
+ *
+ * @param field The setting's name in the error.
+ * @throws ProglogError `invalid-request`
+ */
+export function checkQueueSetting(name: QueueSettingName, value: unknown, field: string): void {
+  const wanted = value === undefined ? undefined : lackOf(queueSettings[name], value);
+  if (wanted === undefined) return;
+  const hint = queueSettings[name].kind === "duration" ? ` ${millisecondsHint(value)}` : "";
+  throw new ProglogError("invalid-request", `${field} must be ${wanted}.${hint}`);
+}
+
+/** What the value should be, if it doesn't fit. */
+function lackOf(row: QueueSettingRow, value: unknown): string | undefined {
+  if ("range" in row) {
+    const { minimum, maximum } = row.range;
+    const fits = Number.isInteger(value) && Number(value) >= minimum && Number(value) <= maximum;
+    return fits ? undefined : `an integer from ${minimum} to ${maximum}`;
+  }
+  if (row.kind === "choice") {
+    const words = Object.keys(row.choices);
+    return words.includes(value as string) ? undefined : `"${words.join('" or "')}"`;
+  }
+  if (row.kind === "switch") return typeof value === "boolean" ? undefined : "true or false";
+  if (value === null) return undefined;
+  if (row.kind === "log") return typeof value === "string" ? undefined : "a log's name or null";
+  const isShort = typeof value === "string" && value !== "" && value.length <= separatorLengthMax;
+  if (isShort && !/\p{Surrogate}/u.test(value)) return undefined;
+  return `a string of 1 to ${separatorLengthMax} characters, such as "/", or null`;
+}

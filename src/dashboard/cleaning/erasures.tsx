@@ -1,0 +1,153 @@
+/**
+ * Starts the erasure of a key, and lists the erasures of a log.
+ *
+ * The key must never get into the address, which the browser keeps in its history. The list is
+ * fetched passively, so that an open page doesn't make the members clear their disks more often.
+ */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+
+import type { LogDescription } from "../../common/api/log-description.js";
+import { removalDefaults } from "../../common/api/cleaning/removal.js";
+import type { Erasure, ErasuresPage } from "../../common/api/cleaning/removal.js";
+import { parseJson } from "../../common/text/parse-json.js";
+import { Action } from "../components/actions.js";
+import { Card, Chip, LoadStatus, Time } from "../components/basics.js";
+import { List } from "../components/table.js";
+import type { Column } from "../components/table.js";
+import { pathOf } from "../data/address.js";
+import type { Tone } from "../data/cluster-health.js";
+import { count, counted } from "../data/format.js";
+import { usePoll } from "../data/poll.js";
+import type { Round } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { requestChange } from "../data/requests.js";
+import { exactDuration } from "../data/settings.js";
+import type { OfTopic } from "../kafka/topics.js";
+
+const states: Readonly<Record<Erasure["state"], readonly [tone: Tone, meaning: string]>> = {
+  pending: ["warn", "Some member still has the records"],
+  "values-removed": ["plain", "Only the tombstone still has the key"],
+  done: ["good", "No member has the key or its records"],
+};
+
+const columns: readonly Column<Erasure>[] = [
+  { title: "Offset", kind: "tight", cell: ({ offset }) => count(offset), rank: (it) => it.offset },
+  { title: "Started", kind: "tight", cell: ({ startedAt }) => <Time at={startedAt} /> },
+  {
+    title: "State",
+    kind: "long",
+    cell: ({ state }) => (
+      <>
+        <Chip tone={states[state][0]}>{state}</Chip>
+        <span class="sub">{states[state][1]}</span>
+      </>
+    ),
+  },
+  {
+    title: "Waits for",
+    kind: "long",
+    cell: ({ waitsFor, unseenBy }) => (
+      <>
+        {visible(waitsFor.join("; "), 1000) || "–"}
+        {unseenBy && <span class="sub">Not yet seen by {visible(unseenBy.join(", "), 1000)}</span>}
+      </>
+    ),
+  },
+];
+
+/** The card that starts an erasure, and the list. */
+export function Erasures(props: OfTopic): VNode {
+  const { log, refusal } = props;
+  const polled = usePoll(log.name, async (round) => allErasures(round, log), {
+    isPaused: refusal !== undefined,
+  });
+  const open = `${counted(log.erasing ?? 0, "erasure")} under way.`;
+  return (
+    <>
+      <Erase {...props} />
+      <LoadStatus of={polled} what="the erasures" />
+      <List
+        title="Erasures"
+        columns={columns}
+        rows={refusal === undefined ? polled.value : []}
+        hasFailed={polled.problem !== undefined}
+        idOf={({ offset }) => offset}
+        textOf={({ offset, state }) => `${offset} ${state}`}
+        order="Offset"
+        empty={refusal === undefined ? "No key has been erased." : `${open} ${refusal}`}
+      />
+    </>
+  );
+}
+
+async function allErasures(round: Round, { name, id }: LogDescription): Promise<Erasure[]> {
+  const all: Erasure[] = [];
+  for (let from: number | null = 0; from !== null;) {
+    const path = pathOf(["logs", name, "erasures"], { logId: id, from, isPassive: "true" });
+    const page: ErasuresPage = await round.json(path);
+    all.push(...page.erasures);
+    from = page.next;
+  }
+  return all;
+}
+
+function Erase({ log, partitions, refusal }: OfTopic): VNode {
+  const { name, id, keys = false, tombstoneMs = removalDefaults.tombstoneMs } = log;
+  const [key, setKey] = useState("");
+  const [encoding, setEncoding] = useState("");
+  const change = async (): Promise<string> => {
+    const body = JSON.stringify({ key, logId: id, ...(encoding !== "" && { encoding }) });
+    const sent = await requestChange(pathOf(["logs", name, "erasures"]), { method: "POST", body });
+    setKey("");
+    return `Started the erasure ${count((parseJson(await sent.text()) as Erasure).offset)}.`;
+  };
+  const all = partitions.length === 1 ? "" : `all ${count(partitions.length)} partitions of `;
+  const quoted = `"${visible(key, 500)}"`;
+  const body = (
+    <>
+      <p>
+        This removes all records of the key <code class="exact">{quoted}</code> from{" "}
+        {all + visible(name)}, on every member. You can't undo it.
+      </p>
+      <p class="note">
+        A tombstone with the key stays for {exactDuration(tombstoneMs)}. Backups aren't changed.
+      </p>
+    </>
+  );
+  const lacking = keys ? undefined : "Turn on the index by key in the settings first.";
+  return (
+    <Card id="erase" title="Erase a key">
+      <div class="card-body">
+        <p class="note">
+          An erasure permanently removes all records that a key has so far. {lacking}
+        </p>
+        <div class="row">
+          <input
+            type="text"
+            aria-label="Key to erase"
+            placeholder="Key"
+            {...{ spellcheck: false, autocapitalize: "off", autocomplete: "off" }}
+            value={key}
+            onInput={(event) => setKey(event.currentTarget.value)}
+          />
+          <select
+            aria-label="Form of the key"
+            onChange={(event) => setEncoding(event.currentTarget.value)}
+          >
+            <option value="">text</option>
+            <option value="base64">bytes in base64</option>
+          </select>
+          <Action
+            change={change}
+            refusal={refusal ?? lacking ?? (key === "" ? "Type a key first." : undefined)}
+            question={{ title: `Erase a key in ${visible(name)}?`, body, verb: "Erase", name }}
+            isDangerous
+          >
+            Erase the key
+          </Action>
+        </div>
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,56 @@
+/**
+ * The form that adds a job, empty or as a copy of another one.
+ * If the answer is lost, the user can send the form again, and the job is still added only once.
+ */
+import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
+
+import type { LogDescription } from "../../common/api/log-description.js";
+import { Action } from "../components/actions.js";
+import { wrongInput } from "../components/setting-fields.js";
+import { go, linkTo } from "../data/address.js";
+import { count } from "../data/format.js";
+import { copyOf } from "./job-copy.js";
+import { visible } from "../data/record-text.js";
+import type { ShownRecord } from "../data/record-text.js";
+import { attemptOf, bodyOf, Fields, sendAppend } from "../pages/append.js";
+import type { Attempt } from "../pages/append.js";
+import { jobPath } from "./jobs.js";
+import type { InQueue } from "./jobs.js";
+
+const unfit = "The form can't hold this job exactly, for example because it isn't text.";
+
+/** The button that opens the form. The new job's page follows. */
+export function AddJob(
+  props: InQueue & { readonly log: LogDescription; readonly original?: ShownRecord },
+): VNode {
+  const { queue, log, original } = props;
+  const attempt = useRef<Attempt | undefined>(undefined);
+  const draft = original ? copyOf(original) : { form: "JSON" };
+  const submit = async (form: HTMLFormElement): Promise<string> => {
+    const sent = bodyOf(form);
+    if (typeof sent !== "string") throw wrongInput(sent.fault);
+    const { offset } = await sendAppend(log, (attempt.current = attemptOf(sent, attempt.current)));
+    go(linkTo(jobPath(queue, offset)));
+    return `Added job ${count(offset)}.`;
+  };
+  const body = draft && (
+    <>
+      <Fields draft={draft} />
+      <p class="note">
+        Every queue of the log {visible(log.name)} gets the job.{" "}
+        {original && "The original stays as it is."}
+      </p>
+    </>
+  );
+  const title = original ? `Add a copy of job ${count(original.offset)}` : "Add a job";
+  return (
+    <Action
+      form={{ title, body, verb: "Add", submit }}
+      refusal={props.refusal ?? (draft ? undefined : unfit)}
+      isPrimary={!original}
+    >
+      {original ? "Copy and edit" : title}
+    </Action>
+  );
+}

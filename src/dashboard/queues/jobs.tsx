@@ -1,0 +1,348 @@
+/**
+ * The jobs of a queue that are in one state, in pages, with the buttons that run or drop them.
+ * The page asks before it drops a job, and before it changes all jobs at once.
+ */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+
+import { errorSummary, jobErrorOf } from "../../common/api/queues/job-error.js";
+import type { LogDescription } from "../../common/api/log-description.js";
+import type { QueueStatus } from "../../common/api/queues/queues.js";
+import { parseJson } from "../../common/text/parse-json.js";
+import { Action, goToFound } from "../components/actions.js";
+import { Card, LoadStatus, Step, Time } from "../components/basics.js";
+import { Key, Preview } from "../components/record.js";
+import { Table } from "../components/table.js";
+import type { Column } from "../components/table.js";
+import { address, linkTo, linkWith, pathOf } from "../data/address.js";
+import { count, counted } from "../data/format.js";
+import { lastPageStart } from "../data/last-page.js";
+import type { OffsetPage } from "../data/last-page.js";
+import { usePoll } from "../data/poll.js";
+import type { Round } from "../data/poll.js";
+import { pageOf, visible } from "../data/record-text.js";
+import type { ShownRecord } from "../data/record-text.js";
+import { requestChange } from "../data/requests.js";
+
+const pageJobs = 25;
+
+/** The states whose jobs can be listed. */
+export const listedStates = ["dead", "delayed", "waiting", "active"] as const;
+
+interface JobList {
+  readonly state: (typeof listedStates)[number];
+  readonly title: string;
+  /** The text of the button that runs jobs, and the end of its path. */
+  readonly run?: readonly [text: string, route: string];
+  /** Selects a part of the delayed jobs, and says what happens to the other part. */
+  readonly part?: { readonly hasFailed: "true" | "false"; readonly others: string };
+}
+
+const delayed = { state: "delayed", run: ["Run", "run"] } as const;
+const lists: Readonly<Record<JobList["state"] | "retries" | "planned", JobList>> = {
+  dead: { state: "dead", title: "Dead jobs", run: ["Retry", "retry"] },
+  waiting: { state: "waiting", title: "Waiting jobs" },
+  active: { state: "active", title: "Active jobs" },
+  delayed: { ...delayed, title: "Delayed jobs" },
+  retries: {
+    ...delayed,
+    title: "Retries",
+    part: { hasFailed: "true", others: "Jobs that are planned for later stay as they are." },
+  },
+  planned: {
+    ...delayed,
+    title: "Planned jobs",
+    part: { hasFailed: "false", others: "Retries stay as they are." },
+  },
+};
+
+const workerColumn: Column<ShownRecord> = {
+  title: "Worker",
+  cell: ({ worker = "–" }) => visible(worker),
+};
+
+/** The queue of a page, and why the user can't change it. */
+export interface InQueue {
+  readonly queue: QueueStatus;
+  readonly refusal: string | undefined;
+}
+
+interface JobsProps extends InQueue {
+  readonly list: keyof typeof lists;
+}
+
+/** The retries and the planned jobs, or one list if the leader is too old to tell them apart. */
+export function DelayedJobs(props: InQueue): VNode {
+  const [isOlder, setOlder] = useState(false);
+  if (isOlder) return <Jobs key="all" {...props} list="delayed" />;
+  return (
+    <>
+      <Jobs {...props} list="retries" onOlder={() => setOlder(true)} />
+      <Jobs {...props} list="planned" />
+    </>
+  );
+}
+
+/** The filter in the address. Only dead jobs can be selected by their error. */
+function filterOf(
+  state: JobList["state"],
+): Readonly<Record<"key" | "keyPrefix" | "error", string>> {
+  const { key = "", prefix = "", error = "" } = address.value.query;
+  return { key, keyPrefix: prefix, error: state === "dead" ? error : "" };
+}
+
+/** Names the jobs of a list, with the filter. */
+function selected({ title, state }: JobList): string {
+  const { key, keyPrefix, error } = filterOf(state);
+  const withKey = key && ` with the key ${visible(key, 80)}`;
+  const withPrefix = keyPrefix && ` with the key prefix ${visible(keyPrefix, 80)}`;
+  const withError = error && ` whose error contains "${visible(error)}"`;
+  return title.toLowerCase() + withKey + withPrefix + withError;
+}
+
+/** The segments of a job's page, and of its route. */
+export function jobPath(
+  { log, name }: Pick<QueueStatus, "log" | "name">,
+  offset: number,
+): string[] {
+  return ["logs", log, "queues", name, "jobs", `${offset}`];
+}
+
+/** The table of jobs. */
+export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNode {
+  const { queue, list } = props;
+  const { state, title, part } = lists[list];
+  // The retries share their page with the planned jobs.
+  const [id, place] =
+    list === "retries" ? [list, "retriesFrom" as const] : ["jobs", "from" as const];
+  const { [place]: from } = address.value.query;
+  const { key, keyPrefix, error } = filterOf(state);
+  const parameters = {
+    id: queue.id,
+    from,
+    key,
+    keyPrefix,
+    error,
+    hasFailed: part?.hasFailed,
+    limit: pageJobs,
+  };
+  const path = pathOf(["logs", queue.log, "queues", queue.name, state], parameters);
+  const polled = usePoll(path, async (round) => pageOf(await round.text(path)));
+  useEffect(() => {
+    // A leader that only lacks `keyPrefix` can tell retries apart.
+    if (polled.problem?.code === "unsafe-change" && !keyPrefix) props.onOlder?.();
+  });
+  const next = polled.value?.next ?? undefined;
+  const hasJobs =
+    part || key || keyPrefix || error
+      ? (from ?? next) !== undefined || polled.value?.records[0]
+      : queue[state] > 0;
+  const tools = hasJobs && (
+    <>
+      {state === "dead" && queue.dead > pageJobs && <NewestDead queue={queue} />}
+      <Buttons {...props} />
+    </>
+  );
+  return (
+    <Card id={id} title={title} tools={tools}>
+      <LoadStatus of={polled} what="the jobs" />
+      <Table
+        title={title}
+        columns={columnsOf(props)}
+        rows={polled.value?.records}
+        hasFailed={polled.problem !== undefined}
+        idOf={({ offset }) => offset}
+        empty={
+          next === undefined
+            ? `There are no ${from === undefined ? "" : "more "}${selected(lists[list])}.`
+            : "No job on this page matches. The search continues on the next page."
+        }
+      />
+      {(from !== undefined || next !== undefined) && (
+        <div class="card-foot">
+          <Step to={from !== undefined && linkWith({ [place]: "" })}>First</Step>
+          <Step to={next !== undefined && linkWith({ [place]: next })}>Next</Step>
+        </div>
+      )}
+    </Card>
+  );
+}
+
+/** Goes to the last page. The order stays, so that jobs that die later don't push the rows down. */
+function NewestDead({ queue: { log, name, id } }: Pick<InQueue, "queue">): VNode {
+  const find = async (round: Round): Promise<string> => {
+    const { endOffset } = await round.json<LogDescription>(pathOf(["logs", log]));
+    const read = async (range: object): Promise<OffsetPage> =>
+      round.json(
+        pathOf(["logs", log, "queues", name, "dead"], { id, ...filterOf("dead"), ...range }),
+      );
+    const from = await lastPageStart(read, { size: pageJobs, endOffset });
+    return linkWith({ from: from === 0 ? "" : from });
+  };
+  return (
+    <button type="button" onClick={() => void goToFound(find)}>
+      Newest
+    </button>
+  );
+}
+
+/** The finished jobs, from the highest offset down. */
+export function FinishedJobs({ queue }: Pick<InQueue, "queue">): VNode {
+  const { from: before } = address.value.query;
+  const parameters = { id: queue.id, before, limit: pageJobs };
+  const path = pathOf(["logs", queue.log, "queues", queue.name, "finished"], parameters);
+  const polled = usePoll(path, async (round) => pageOf(await round.text(path)));
+  const next = polled.value?.next ?? undefined;
+  return (
+    <Card id="jobs" title="Finished jobs">
+      <LoadStatus of={polled} what="the jobs" />
+      <Table
+        title="Finished jobs"
+        columns={[
+          ...namingColumns(queue),
+          { title: "Value", kind: "wide", cell: (job) => <Preview record={job} /> },
+          { title: "Outcome", kind: "tight", cell: ({ outcome = "–" }) => outcome },
+          { title: "Added", kind: "tight", cell: ({ timestamp }) => <Time at={timestamp} /> },
+        ]}
+        rows={polled.value?.records}
+        hasFailed={polled.problem !== undefined}
+        idOf={({ offset }) => offset}
+        empty="There are no finished jobs here."
+      />
+      {(before !== undefined || next !== undefined) && (
+        <div class="card-foot">
+          <Step to={before !== undefined && linkWith({ from: "" })}>Newest</Step>
+          <Step to={next !== undefined && linkWith({ from: next })}>Older</Step>
+        </div>
+      )}
+    </Card>
+  );
+}
+
+function progressOf({ progress }: ShownRecord): string {
+  return `Progress: ${JSON.stringify(progress)}`;
+}
+
+function namingColumns(queue: QueueStatus): Column<ShownRecord>[] {
+  return [
+    {
+      title: "Offset",
+      kind: "tight",
+      cell: ({ offset }) => <a href={linkTo(jobPath(queue, offset))}>{count(offset)}</a>,
+    },
+    {
+      title: "Key",
+      cell: (job) => (
+        <span class="job-key">
+          <Key record={job} />
+        </span>
+      ),
+    },
+  ];
+}
+
+function columnsOf(props: JobsProps): Column<ShownRecord>[] {
+  const { queue, list } = props;
+  const time = list === "dead" ? "Died" : "Due";
+  return [
+    ...namingColumns(queue),
+    {
+      title: list === "planned" ? "Value" : "Value and last error",
+      kind: "wide",
+      cell: (job) => (
+        <>
+          <Preview record={job} />
+          {job.priority !== undefined && <div>Priority: {job.priority}</div>}
+          {job.progress !== undefined && (
+            <Preview record={{ ...job, form: "text", message: progressOf(job) }} />
+          )}
+          {job.error != null && <LastError text={job.error} />}
+        </>
+      ),
+    },
+    ...(list === "active" ? [workerColumn] : []),
+    { title: "Attempts", kind: "number", cell: ({ attempt = 0 }) => count(attempt) },
+    { title: time, kind: "tight", cell: ({ diedAt, dueAt = "" }) => <Time at={diedAt ?? dueAt} /> },
+    {
+      title: "Actions",
+      kind: "actions",
+      cell: ({ offset }) => <Buttons {...props} offset={offset} />,
+    },
+  ];
+}
+
+/** The buttons for the job with this offset, or for all jobs. */
+export function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
+  const { queue, refusal, offset } = props;
+  const { state, part, run: [run, route] = [] } = lists[props.list];
+  const isAll = offset === undefined;
+  const which = isAll ? `all ${selected(lists[props.list])}` : `job ${offset}`;
+  const { key, keyPrefix, error } = filterOf(state);
+  const selection = {
+    id: queue.id,
+    key,
+    keyPrefix,
+    error,
+    offsets: offset,
+    hasFailed: part?.hasFailed,
+  };
+  const path = ["logs", queue.log, "queues", queue.name, state];
+  const send = async (method: "POST" | "DELETE", segments: string[]): Promise<string> => {
+    const answer = await requestChange(pathOf(segments, selection), {
+      method,
+    });
+    return counted((parseJson(await answer.text()) as { count: number }).count, "job");
+  };
+  const total = `The queue has ${counted(queue[state], `${state} job`)}.`;
+  const others = error ? "The other dead jobs" : (key || keyPrefix) && "Jobs with other keys";
+  const covered = part?.others ?? (others ? `${others} stay as they are.` : total);
+  const all = error ? "all matches" : "all";
+  const there = isAll ? `${covered} ` : "";
+  const runs = <p>{there}Workers get them as soon as they are free.</p>;
+  const stops = state === "active" && "The worker is told to stop, but may have done the work. ";
+  const drops = (
+    <p>
+      {there}
+      {stops}A dropped job never runs again. Its record stays in the log.
+    </p>
+  );
+  return (
+    <>
+      {run && route && (
+        <Action
+          change={async () => `${await send("POST", [...path, route])} will run now.`}
+          refusal={refusal}
+          label={`${run} ${which}`}
+          {...(isAll && { question: { title: `${run} ${which}?`, body: runs, verb: run } })}
+        >
+          {isAll ? `${run} ${all}` : run}
+        </Action>
+      )}
+      <Action
+        change={async () => `Dropped ${await send("DELETE", path)}.`}
+        refusal={refusal}
+        label={`Drop ${which}`}
+        question={{ title: `Drop ${which}?`, body: drops, verb: "Drop" }}
+        isDangerous
+      >
+        {isAll ? `Drop ${all}` : "Drop"}
+      </Action>
+    </>
+  );
+}
+
+/** An error on one line. Its other lines are folded, so that they don't fill the table. */
+export function LastError({ text }: { readonly text: string }): VNode {
+  const summary = errorSummary(jobErrorOf(text));
+  return (
+    <>
+      <code class="error">{visible(summary)}</code>
+      {summary !== text && (
+        <details>
+          <summary>Show the whole error</summary>
+          <code class="error">{visible(text)}</code>
+        </details>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,233 @@
+/**
+ * Creates a queue, and shows, changes or deletes one.
+ * Changes name the queue's id, so they never reach a newer queue with the same name.
+ */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+
+import { partitionOf, topicOf } from "../../common/api/log-description.js";
+import type { LogDescription } from "../../common/api/log-description.js";
+import { newerQueueDefaults, queueDefaults } from "../../common/api/queues/settings.js";
+import type { QueueStatus } from "../../common/api/queues/queues.js";
+import { Action, useRefusal } from "../components/actions.js";
+import { Card, Facts, fieldOf } from "../components/basics.js";
+import { changesIn, NameField, nameIn, SettingFields } from "../components/setting-fields.js";
+import { go, linkTo, pathOf } from "../data/address.js";
+import { count, counted, duration } from "../data/format.js";
+import { visible } from "../data/record-text.js";
+import { requestChange, requestCreation } from "../data/requests.js";
+import { queueFields } from "../data/settings.js";
+import { TurnOffEvents } from "./events.js";
+
+const suggestionsMax = 20;
+const { events: _, ...defaults } = { ...queueDefaults, ...newerQueueDefaults };
+
+interface InLogs {
+  /** The log of the page. Without it, the user names one. */
+  readonly log?: LogDescription | undefined;
+  readonly logs: readonly LogDescription[];
+}
+
+/** The button that creates a queue. */
+export function CreateQueue(props: InLogs): VNode {
+  const settings = { fields: queueFields, values: defaults };
+  const submit = async (form: HTMLFormElement): Promise<string> => {
+    const [log, name] = [props.log?.name ?? nameIn(form, "log"), nameIn(form, "name")];
+    const start = fieldOf(form, "from");
+    const from = start === "offset" ? Number(fieldOf(form, "offset")) : start;
+    const path = ["logs", log, "queues", name];
+    const body = { ...changesIn(form, settings), from, logId: props.log?.id };
+    await requestCreation(pathOf(path), body, `The queue ${name}`);
+    go(linkTo(path));
+    return `Created the queue ${name}.`;
+  };
+  const body = (
+    <>
+      <LogField {...props} />
+      <NameField title="Name" name="name" />
+      <FirstJob />
+      <SettingFields {...settings} />
+    </>
+  );
+  return (
+    <Action
+      form={{ title: "Create a queue", body, verb: "Create", submit }}
+      refusal={useRefusal(props.log?.name)}
+      isPrimary={props.log === undefined}
+    >
+      Create a queue
+    </Action>
+  );
+}
+
+/** Asks for the log on a page without one, and warns if the log is only a part of a topic. */
+function LogField({ log, logs }: InLogs): VNode {
+  const [typed, type] = useState("");
+  const chosen = log ?? logs.find(({ name }) => name === typed.trim());
+  const suggested = logs.filter(({ name }) => name.includes(typed)).slice(0, suggestionsMax);
+  return (
+    <>
+      {log === undefined && (
+        <label>
+          Log
+          <input
+            name="log"
+            list="log-names"
+            required
+            spellcheck={false}
+            autocapitalize="off"
+            onInput={(event) => type(event.currentTarget.value)}
+          />
+        </label>
+      )}
+      <datalist id="log-names">
+        {suggested.map(({ name }) => (
+          <option value={name} />
+        ))}
+      </datalist>
+      {chosen?.partitions !== undefined && (
+        <p class="notice warn" role="status">
+          The queue gets only the records of partition {partitionOf(chosen.name)}. The topic{" "}
+          {visible(topicOf(chosen.name))} has {count(chosen.partitions)} partitions, and each needs
+          its own queue.
+        </p>
+      )}
+    </>
+  );
+}
+
+function FirstJob(): VNode {
+  const [isOffset, setOffset] = useState(false);
+  return (
+    <div class="settings">
+      <label>
+        First job
+        <select name="from" onChange={(event) => setOffset(event.currentTarget.value === "offset")}>
+          <option value="earliest">the oldest record</option>
+          <option value="latest">the next new record</option>
+          <option value="offset">at an offset</option>
+        </select>
+      </label>
+      {isOffset && (
+        <label>
+          Offset
+          <input name="offset" type="number" min={0} required />
+        </label>
+      )}
+    </div>
+  );
+}
+
+interface OfQueue {
+  readonly queue: QueueStatus;
+  readonly refusal: string | undefined;
+}
+
+function tenantFacts(queue: QueueStatus): [string, string][] {
+  const { tenantSeparator, tenantActiveMax, tenantIntervalMs } = {
+    ...newerQueueDefaults,
+    ...queue,
+  };
+  if (tenantSeparator === null) return [["Tenant separator", "off"]];
+  return [
+    ["Tenant separator", visible(tenantSeparator)],
+    ["Concurrency limit per tenant", tenantActiveMax === 0 ? "no limit" : count(tenantActiveMax)],
+    ["Interval per tenant", tenantIntervalMs === 0 ? "none" : duration(tenantIntervalMs)],
+  ];
+}
+
+/** The settings of a queue. */
+export function QueueSettings(props: OfQueue): VNode {
+  const { queue } = props;
+  const { only, activeMax, startsMax, startsPerMs } = { ...newerQueueDefaults, ...queue };
+  const starts = `${count(startsMax)} in ${duration(startsPerMs)}`;
+  const tools = (
+    <>
+      <Change {...props} />
+      {queue.events != null && <TurnOffEvents {...props} />}
+      <Delete {...props} />
+    </>
+  );
+  return (
+    <Card id="settings" title="Settings" tools={tools}>
+      <div class="card-body">
+        <Facts
+          as="list"
+          facts={[
+            ["Attempts", count(queue.attempts)],
+            ["Initial backoff", duration(queue.backoffMs)],
+            ["Maximum backoff", duration(queue.backoffMsMax)],
+            ["Lease", duration(queue.leaseMs)],
+            ["Dead job retention", duration(queue.deadMs)],
+            ["Order", queue.order === "key" ? "by key" : "none"],
+            ["Jobs run per key", only === "newest" ? "only the newest" : "all"],
+            ["Concurrency limit", activeMax === 0 ? "no limit" : count(activeMax)],
+            ["Rate limit", startsMax === 0 ? "no limit" : starts],
+            ...tenantFacts(queue),
+            ["Priorities", queue.priorities === true ? "on" : "off"],
+            [
+              "Events",
+              queue.events == null ? (
+                "off"
+              ) : (
+                <a href={linkTo(["logs", queue.events])}>{visible(queue.events)}</a>
+              ),
+            ],
+            ["Id", queue.id],
+          ]}
+        />
+      </div>
+    </Card>
+  );
+}
+
+function Change({ queue, refusal }: OfQueue): VNode {
+  const { log, name, id, workers: _workers, events: _events, ...own } = queue;
+  const settings = { fields: queueFields, values: { ...defaults, ...own } };
+  const submit = async (form: HTMLFormElement): Promise<string> => {
+    const changes = changesIn(form, settings);
+    if (Object.keys(changes).length === 0) return "Nothing was changed.";
+    // The limits for tenants need the separator, so they go with it.
+    const isOff = Reflect.get(changes, "tenantSeparator") === null;
+    const limits = isOff && { tenantActiveMax: 0, tenantIntervalMs: 0 };
+    const body = JSON.stringify({ ...limits, ...changes, id });
+    await requestChange(pathOf(["logs", log, "queues", name]), { method: "PUT", body });
+    return `Changed the settings of ${name}.`;
+  };
+  const body = <SettingFields {...settings} />;
+  return (
+    <Action
+      form={{ title: `Change the settings of ${visible(name)}`, body, verb: "Save", submit }}
+      refusal={refusal}
+      label="Change the settings"
+    >
+      Change
+    </Action>
+  );
+}
+
+function Delete({ queue, refusal }: OfQueue): VNode {
+  const { log, name, id, waiting, active, delayed, dead } = queue;
+  const change = async (): Promise<string> => {
+    await requestChange(pathOf(["logs", log, "queues", name], { id }), { method: "DELETE" });
+    go(linkTo(["logs", log], { tab: "queues" }), "replace");
+    return `Deleted the queue ${name}.`;
+  };
+  const body = (
+    <p>
+      The queue has {counted(waiting + active + delayed + dead, "unfinished job")}. The records stay
+      in the log {visible(log)}. A worker that starts later may create the queue again, and then
+      gets jobs that were already done.
+    </p>
+  );
+  return (
+    <Action
+      change={change}
+      refusal={refusal}
+      question={{ title: `Delete the queue ${visible(name)}?`, body, verb: "Delete", name }}
+      isDangerous
+    >
+      Delete the queue
+    </Action>
+  );
+}

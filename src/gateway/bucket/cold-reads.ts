@@ -1,0 +1,26 @@
+/**
+ * Guesses which of a gateway's reads wait for the bucket ("cold" reads), so that they don't count
+ * towards the limits for local reads. Members don't report it, so a late answer is the only sign.
+ */
+import type { Clock } from "../../common/clock.js";
+import type { ReadOptions } from "../../service/api.js";
+import { waitFor } from "../../service/waiting.js";
+
+const coldAfterMs = 50;
+/**
+ * The threshold grows by `coldAfterMs` for each `stepBytes` that a read has received, because no
+ * limit covers a read's memory while it waits for a cold-read permit.
+ */
+const stepBytes = 128 * 1024;
+
+/** Waits for a member's answer, and calls `beforeCold` if that takes long. */
+export async function watchForCold<T>(
+  answer: Promise<T>,
+  { clock, beforeCold }: { readonly clock: Clock } & Pick<ReadOptions, "beforeCold">,
+  receivedBytes = 0,
+): Promise<T> {
+  if (beforeCold === undefined) return answer;
+  const timeoutMs = coldAfterMs * (1 + Math.floor(receivedBytes / stepBytes));
+  if ((await waitFor(clock, answer, { timeoutMs })) === "timeout") await beforeCold(answer);
+  return answer;
+}

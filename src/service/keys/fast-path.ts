@@ -1,0 +1,49 @@
+/**
+ * Reads a few records of a key with one look-up, for `last()` and `update()` (ADR-0098).
+ *
+ * This is only a fast path. It gives up if the index lags, if a record is removed, evicted or
+ * damaged, or if the log is trimmed or rewritten meanwhile. The caller then falls back to a stream,
+ * which handles those cases.
+ */
+import type { KeyReadRequest } from "../../common/api/keys/keys.js";
+import { rawKeyAt } from "../../common/api/keys/record-match.js";
+import { isHole, nextRecordPosition, rawKeyOf } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { KeyIndex } from "../../storage/keys/key-index.js";
+import type { FoundKey } from "../api.js";
+import type { LogHandle } from "../records/log-handle.js";
+
+/** The limit of the fast path, which reads records one by one. A stream batches adjacent reads. */
+const countMax = 8;
+
+/** @throws ProglogError as `LogHandle.records` does; DiskError */
+export async function tryFastKeyRead(
+  handle: Pick<LogHandle, "records">,
+  index: Pick<KeyIndex, "newest">,
+  { key, last = Infinity }: Pick<KeyReadRequest, "key" | "last">,
+): Promise<FoundKey | undefined> {
+  const log = handle.records;
+  const { startOffset: from, endOffset: to, generation } = log;
+  const offsets = await index.newest(key, Math.min(last, countMax + 1), { from, to });
+  if (offsets === undefined || offsets.length > countMax) return undefined;
+  const rawKey = rawKeyOf(key);
+  const isSame = (): boolean =>
+    handle.records === log && log.generation === generation && log.startOffset === from;
+  return async (bytesMax) => {
+    const batches: RecordBatch[] = [];
+    let bytes = 0;
+    for (const offset of offsets) {
+      if (!isSame() || log.evicted.at(offset) !== undefined) return undefined;
+      const [batch] = await log.read(offset, 1).catch(() => []);
+      if (batch === undefined || isHole(batch) || rawKeyAt(batch.records, 0) !== rawKey)
+        return undefined;
+      const record = batch.records.subarray(0, nextRecordPosition(batch.records, 0));
+      bytes += record.length;
+      if (bytes > bytesMax) break;
+      // Copy the record, because a view would keep the whole read buffer in memory.
+      const records = Buffer.from(record);
+      batches.push({ offset, count: 1, timestampMs: batch.timestampMs, records });
+    }
+    return isSame() ? { batches, isWhole: bytes <= bytesMax } : undefined;
+  };
+}

@@ -1,0 +1,59 @@
+/**
+ * Implements `readKey`, which returns the first records of a key's stream in one small response.
+ *
+ * Invariant: a response is marked as complete only if that stream has reached its confirmed end.
+ */
+import { lastMax } from "../../common/api/keys/keys.js";
+import type { KeyRead, KeyReadRequest } from "../../common/api/keys/keys.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { LogService, ReadOptions } from "../api.js";
+import type { ReaderMemory } from "../readers/reader-memory.js";
+import { invalid } from "../records/log-handle.js";
+import { batchesOf } from "../records/tails.js";
+
+/** The size limit of a response. It's small enough to skip the readers' memory budget. */
+const bytesMax = 16 * 1024;
+/** Limits the batches per call, because each may need a disk read, and they share one timeout. */
+const batchesMax = 64;
+
+/** @throws the errors of `LogService.stream`; the signal's reason. */
+export async function readKey(
+  log: LogService,
+  request: KeyReadRequest,
+  {
+    signal,
+    span,
+    readers,
+  }: Pick<ReadOptions, "signal" | "span"> & { readonly readers?: ReaderMemory | undefined },
+): Promise<KeyRead> {
+  const { key, last } = request;
+  if (last !== undefined && (last < 1 || last > lastMax))
+    throw invalid(`last must be from 1 to ${lastMax}.`);
+  const found = await log.findKey?.(request, { signal, span });
+  if (found !== undefined) {
+    const read = (): ReturnType<typeof found> => found(bytesMax);
+    const few = await (signal && readers ? readers.briefly(signal, read) : read());
+    if (few !== undefined) return few;
+  }
+  const match = last === undefined ? { key } : { key, last };
+  const range = { from: { kind: "earliest" }, follow: false, match, signal, span } as const;
+  // A second confirmation would cost another round trip.
+  const consistency = log.findKey ? "local" : "linearizable";
+  const open = (beforeCold?: ReadOptions["beforeCold"]) =>
+    log.stream({ consistency, beforeCold, ...range });
+  const metered = signal && readers?.stream({ log, signal, cut: () => undefined }, range, open);
+  const batches: RecordBatch[] = [];
+  let bytes = 0;
+  for await (const delivery of metered ?? open()) {
+    for (const batch of batchesOf(delivery)) {
+      if (batch.records.length === 0) continue;
+      bytes += batch.records.length;
+      if (bytes > bytesMax || batches.length === batchesMax) return { batches, isWhole: false };
+      // Copy the records, because a view would keep the whole read buffer in memory.
+      batches.push({ ...batch, records: Buffer.from(batch.records) });
+    }
+  }
+  // An aborted stream ends early, without an error.
+  signal?.throwIfAborted();
+  return { batches, isWhole: true };
+}

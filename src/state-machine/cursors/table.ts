@@ -1,0 +1,368 @@
+/**
+ * The replicated table of cursors. A cursor is a named offset in a log, which a reader advances.
+ *
+ * A reader may claim a cursor, and becomes its holder. The cursor's epoch is a fencing token: it
+ * rises with each claim and release, so a holder that has lost its claim without noticing can't
+ * move the cursor any more. A holder that is silent for too long loses its claim. The leader
+ * decides this by its clock, and releases the claim with an entry. Nothing here uses a clock,
+ * because the table must be the same on all members.
+ *
+ * The offsets of consumer groups are cursors too. A cursor that a group has created belongs to that
+ * group, and expires if it isn't used. Other cursors never expire, even if a group commits them.
+ *
+ * Invariants: a cursor's number is never used again. A cursor is never beyond the end of its log.
+ * From format 3 on, a claim has a higher epoch than all claims of deleted cursors.
+ */
+import { present } from "../../common/assert.js";
+import { RowMap } from "../../common/row-map.js";
+import type { Checkpoint, Floors } from "../../storage/checkpoint/checkpoint.js";
+import type { CursorRow } from "../../storage/checkpoint/rows.js";
+import { highest } from "../inheritance.js";
+import type { Inherit } from "../inheritance.js";
+
+/** A change of a cursor. Changes from the same turn of the event loop share an entry. */
+export type CursorChange =
+  | {
+      readonly type: "create";
+      readonly log: number;
+      readonly name: string;
+      readonly offset: number;
+    }
+  /**
+   * Moves the cursor forward. A late or repeated move changes nothing. With `from` (format 3), the
+   * move is refused if the cursor was set back below that offset.
+   */
+  | (OfCursor & {
+      readonly type: "move";
+      readonly offset: number;
+      readonly from?: number | undefined;
+    })
+  /** Moves the cursor forward or back. */
+  | (OfCursor & { readonly type: "set"; readonly offset: number })
+  | (OfCursor & {
+      readonly type: "claim";
+      readonly holder: string;
+      readonly leaseMs?: number | undefined;
+    })
+  | (OfCursor & { readonly type: "release" })
+  | { readonly type: "delete"; readonly cursor: number }
+  | Commit
+  /** Postpones the cursor's expiry, because its consumer group still has members (format 3). */
+  | { readonly type: "keep"; readonly cursor: number }
+  /** Deletes a group's cursor, unless it has been used since `beforeMs` (format 3). */
+  | { readonly type: "expire"; readonly cursor: number; readonly beforeMs: number }
+  | ExpiryCheck;
+
+/**
+ * Records that the leader has checked for expired cursors of consumer groups (format 4). If the
+ * previous check was more than `gapMsMax` ago, the gap is treated as downtime, in which no group
+ * could use its cursors. Their expiry is then postponed by the length of the gap.
+ */
+interface ExpiryCheck {
+  readonly type: "look";
+  readonly nowMs: number;
+  readonly gapMsMax: number;
+}
+
+/** Creates or sets the cursors of a consumer group, forward or back (format 3). */
+export interface Commit {
+  readonly type: "commit";
+  readonly name: string;
+  readonly offsets: readonly (readonly [log: number, offset: number, note: string])[];
+  /** If false, the commit may only move cursors that a consumer group has created. */
+  readonly canMoveAny: boolean;
+  /** The commit can't create a cursor if the cluster already has this many. */
+  readonly cursorsMax: number;
+}
+
+/** Why one offset of a commit had no effect. */
+export type CommitFault = "unknown" | "taken" | "foreign" | "full";
+
+interface OfCursor {
+  readonly cursor: number;
+  /**
+   * The epoch that the caller expects the cursor to have. To `move` or `set` an unclaimed cursor,
+   * pass 0.
+   */
+  readonly epoch: number;
+}
+
+/** Why a change had no effect. */
+export type CursorFault = "unknown" | "taken" | "moved" | "beyond-end";
+
+/** A cursor after its change, or why the change had no effect. */
+export interface CursorAnswer {
+  /** undefined if there is no such cursor. */
+  readonly row: CursorRow | undefined;
+  readonly fault?: CursorFault | undefined;
+  /** Set for a group's commit: the fault of each offset, or undefined if it was stored. */
+  readonly faults?: readonly (CommitFault | undefined)[];
+}
+
+/** Moves a cursor together with an append. */
+export interface CursorStep {
+  readonly cursor: number;
+  /** The offset that the cursor must have before the append. */
+  readonly from: number;
+  readonly to: number;
+  /** The epoch of the cursor's claim, or 0 if nobody has claimed it. */
+  readonly epoch: number;
+}
+
+/** Where a log ends; undefined if there is no such log. */
+type EndOf = (log: number) => number | undefined;
+
+interface SavedCursors extends Pick<Checkpoint, "cursors" | "floors"> {
+  readonly named?: { readonly nextCursor: number } | undefined;
+}
+
+/** In a restored cluster, cursors keep their numbers, but all claims are released. */
+export const inheritCursors: Inherit = (saved, skip) => {
+  // Drop `lookedMs` to restart the expiry period of the consumer groups' cursors. The next expiry
+  // check (`ExpiryCheck`) then marks them all as just used.
+  const { lookedMs: _, ...floors } = saved.floors;
+  const released = (row: CursorRow): CursorRow =>
+    row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };
+  return {
+    ...saved,
+    cursors: saved.cursors.map(released),
+    named: { ...saved.named, nextCursor: skip.number(saved.named.nextCursor) },
+    floors: { ...floors, epoch: skip.epoch(highest(saved.cursors, "epoch", floors.epoch)) },
+  };
+};
+
+export class CursorTable {
+  /** Every new claim gets a higher epoch than this. undefined before format 3. */
+  epochFloor: number | undefined;
+  /**
+   * When the leader last checked for expired cursors (`ExpiryCheck`). Undefined before the first
+   * check, and after a restore.
+   */
+  lookedMs: number | undefined;
+  #nextCursor: number;
+  readonly #rows = new RowMap<number, CursorRow>();
+  /** Cursor numbers, indexed by log and then name. `#byName` has them by name and then log. */
+  readonly #byLog = new Map<number, Map<string, number>>();
+  readonly #byName = new Map<string, Map<number, number>>();
+  /** The numbers of the cursors that have a holder. */
+  readonly #held = new Set<number>();
+  readonly #endOf: EndOf;
+
+  constructor({ cursors, named, floors }: SavedCursors, endOf: EndOf) {
+    this.#nextCursor = named?.nextCursor ?? 1;
+    this.epochFloor = floors?.epoch;
+    this.lookedMs = floors?.lookedMs;
+    this.#endOf = endOf;
+    for (const row of cursors) this.#set(row);
+  }
+
+  get nextCursor(): number {
+    return this.#nextCursor;
+  }
+
+  get size(): number {
+    return this.#rows.size;
+  }
+
+  /** Returns the matching cursors, sorted by number unless the filter is "held". */
+  rows(only?: { readonly log: number } | { readonly name: string } | "held"): CursorRow[] {
+    if (only === undefined) return [...this.#rows.values()];
+    const numbers =
+      only === "held"
+        ? this.#held
+        : "log" in only
+          ? this.#byLog.get(only.log)
+          : this.#byName.get(only.name);
+    return Array.from(numbers?.values() ?? [], (cursor) =>
+      present(this.row(cursor), "a listed cursor exists"),
+    );
+  }
+
+  row(cursor: number): CursorRow | undefined {
+    return this.#rows.get(cursor);
+  }
+
+  find(log: number, name: string): CursorRow | undefined {
+    return this.#rows.get(this.#byLog.get(log)?.get(name) ?? 0);
+  }
+
+  #set(row: CursorRow): void {
+    const { cursor, log, name, holder } = row;
+    if (!this.#rows.has(cursor)) {
+      this.#byLog.set(log, (this.#byLog.get(log) ?? new Map<string, number>()).set(name, cursor));
+      this.#byName.set(
+        name,
+        (this.#byName.get(name) ?? new Map<number, number>()).set(log, cursor),
+      );
+    }
+    this.#rows.set(cursor, row);
+    if (holder === "") this.#held.delete(cursor);
+    else this.#held.add(cursor);
+  }
+
+  apply(change: CursorChange, movedMs: number): CursorAnswer {
+    if (change.type === "create") return this.#create(change, movedMs);
+    if (change.type === "look") return this.#look(change);
+    if (change.type === "commit") {
+      const faults = change.offsets.map((one) => this.#commit(change, one, movedMs));
+      return { row: undefined, faults };
+    }
+    const row = this.#rows.get(change.cursor);
+    if (row === undefined) return { row, fault: "unknown" };
+    if (change.type === "keep") return this.#changed(used(row, movedMs));
+    if (change.type === "delete" || change.type === "expire") {
+      if (change.type === "delete" || isUnused(row, change.beforeMs)) this.#delete(row);
+      return { row };
+    }
+    const { epoch } = change;
+    if (change.type === "claim" || change.type === "release") {
+      if (row.epoch !== epoch) return { row, fault: "taken" };
+      if (change.type === "release") return this.#changed({ ...row, epoch: epoch + 1, holder: "" });
+      const next = Math.max(epoch, this.epochFloor ?? 0) + 1;
+      const { leaseMs: _, ...rest } = row;
+      const { holder, leaseMs } = change;
+      return this.#changed({
+        ...rest,
+        epoch: next,
+        holder,
+        ...(leaseMs !== undefined && { leaseMs }),
+      });
+    }
+    const { offset } = change;
+    if (!this.#mayMove(row, epoch)) return { row, fault: "taken" };
+    if (change.type === "move" && row.offset < (change.from ?? 0)) return { row, fault: "moved" };
+    if (offset > (this.#endOf(row.log) ?? 0)) return { row, fault: "beyond-end" };
+    if (change.type === "move" && offset <= row.offset) return { row };
+    return this.#changed(moved(row, offset, movedMs));
+  }
+
+  #look({ nowMs, gapMsMax }: ExpiryCheck): CursorAnswer {
+    const gapMs = nowMs - (this.lookedMs ?? -Infinity);
+    this.lookedMs = nowMs;
+    for (const row of gapMs > gapMsMax ? this.rows() : []) {
+      if (row.usedMs !== undefined) this.#set(used(row, Math.min(row.usedMs + gapMs, nowMs)));
+    }
+    return { row: undefined };
+  }
+
+  #commit(
+    { name, canMoveAny, cursorsMax }: Commit,
+    [log, sent, note]: Commit["offsets"][number],
+    nowMs: number,
+  ): CommitFault | undefined {
+    const end = this.#endOf(log);
+    if (end === undefined) return "unknown";
+    const offset = Math.max(0, Math.min(sent, end));
+    let row = this.find(log, name);
+    if (row === undefined) {
+      if (this.size >= cursorsMax) return "full";
+      row = { ...this.#newRow({ log, name, offset }, nowMs), usedMs: nowMs };
+    }
+    if (row.usedMs === undefined && !canMoveAny) return "foreign";
+    if (row.holder !== "") return "taken";
+    // Keep `movedMs` if the offset is unchanged. Otherwise a stuck consumer would look active.
+    const movedMs = offset === row.offset ? row.movedMs : nowMs;
+    // Never date the commit before the last expiry check. If the clock was set back temporarily,
+    // the cursor could otherwise look old enough to expire once the clock is corrected.
+    const usedMs = Math.max(nowMs, this.lookedMs ?? 0);
+    this.#set({ ...used(row, usedMs), offset, movedMs, commit: { offset: sent, note } });
+    return undefined;
+  }
+
+  #create(
+    { log, name, offset }: CursorChange & { readonly type: "create" },
+    movedMs: number,
+  ): CursorAnswer {
+    const known = this.find(log, name);
+    if (known !== undefined) return { row: known };
+    const end = this.#endOf(log);
+    if (end === undefined) return { row: undefined, fault: "unknown" };
+    if (offset > end) return { row: undefined, fault: "beyond-end" };
+    return this.#changed(this.#newRow({ log, name, offset }, movedMs));
+  }
+
+  #newRow(place: Pick<CursorRow, "log" | "name" | "offset">, movedMs: number): CursorRow {
+    const cursor = this.#nextCursor;
+    this.#nextCursor += 1;
+    return { cursor, ...place, epoch: 0, holder: "", movedMs };
+  }
+
+  #changed(row: CursorRow): CursorAnswer {
+    this.#set(row);
+    return { row };
+  }
+
+  #delete(row: CursorRow): void {
+    if (this.epochFloor !== undefined) this.epochFloor = Math.max(this.epochFloor, row.epoch);
+    this.#rows.delete(row.cursor);
+    this.#held.delete(row.cursor);
+    unlist(this.#byLog, row.log, row.name);
+    unlist(this.#byName, row.name, row.log);
+  }
+
+  capture(): { readonly cursors: readonly CursorRow[] } {
+    return { cursors: this.#rows.list() };
+  }
+
+  floors(): Partial<Floors> {
+    const { epochFloor: epoch = 0, lookedMs } = this;
+    return { epoch, ...(lookedMs !== undefined && { lookedMs }) };
+  }
+
+  dropLog(log: number): void {
+    for (const row of this.rows({ log })) this.#delete(row);
+  }
+
+  /** Why an append can't move a cursor, or undefined if it can. */
+  faultOf({ cursor, from, to, epoch }: CursorStep): CursorAnswer | undefined {
+    const row = this.#rows.get(cursor);
+    if (row === undefined) return { row, fault: "unknown" };
+    if (!this.#mayMove(row, epoch)) return { row, fault: "taken" };
+    if (row.offset !== from) return { row };
+    return to > (this.#endOf(row.log) ?? 0) ? { row, fault: "beyond-end" } : undefined;
+  }
+
+  /** Moves a cursor. Call this only if `faultOf` has returned undefined. */
+  step({ cursor, to }: CursorStep, movedMs: number): void {
+    const row = this.#rows.get(cursor);
+    if (row !== undefined) this.#set(moved(row, to, movedMs));
+  }
+
+  /**
+   * Checks the caller's epoch. A claimed cursor requires its current epoch, and an unclaimed one
+   * accepts 0. From format 3 on, an unclaimed cursor also accepts its current epoch. This lets a
+   * former holder move it, provided that nobody has claimed it since the release.
+   */
+  #mayMove({ holder, epoch: current }: CursorRow, epoch: number): boolean {
+    if (holder !== "") return epoch === current;
+    return epoch === 0 || (epoch === current && this.epochFloor !== undefined);
+  }
+}
+
+/** True if the cursor belongs to a group, and nobody has used it since `beforeMs`. */
+export function isUnused({ usedMs, holder }: CursorRow, beforeMs: number): boolean {
+  return usedMs !== undefined && usedMs < beforeMs && holder === "";
+}
+
+function used(row: CursorRow, usedMs: number): CursorRow {
+  return row.usedMs === undefined ? row : { ...row, usedMs };
+}
+
+/**
+ * Returns the row after an ordinary move, as opposed to a consumer group's commit. If a group uses
+ * the cursor, its committed offset moves too.
+ */
+function moved(row: CursorRow, offset: number, movedMs: number): CursorRow {
+  if (row.commit === undefined) return { ...row, offset, movedMs };
+  return { ...used(row, movedMs), offset, movedMs, commit: { offset, note: "" } };
+}
+
+function unlist<Outer, Inner>(
+  lists: Map<Outer, Map<Inner, number>>,
+  outer: Outer,
+  inner: Inner,
+): void {
+  const list = lists.get(outer);
+  list?.delete(inner);
+  if (list?.size === 0) lists.delete(outer);
+}

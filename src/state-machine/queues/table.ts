@@ -1,0 +1,642 @@
+/**
+ * Work queues: which jobs of a log are finished or parked, and which workers may hold some
+ * (ADR-0031). Only the leader knows which worker holds which job, and keeps that in memory
+ * (service/queues).
+ *
+ * Invariants: a queue's number is never used again. A finished job never changes again. Every job
+ * that isn't finished has its record in the log. A change that is repeated changes nothing.
+ */
+import type { JobOutcome, QueueSettings } from "../../common/api/queues/queues.js";
+import type { Checkpoint, Floors } from "../../storage/checkpoint/checkpoint.js";
+import type {
+  EarlierStarts,
+  JobPageRow,
+  NotedJob,
+  ParkedJob,
+  QueueRow,
+  Rows,
+  StoredOutcome,
+  WorkerRow,
+} from "../../storage/checkpoint/rows.js";
+import type { Inherit } from "../inheritance.js";
+import { JobPages, olderPage, withJobs } from "./job-pages.js";
+import { Outcomes } from "./outcomes.js";
+
+/** These limits decide what an entry does, so changing one requires a new disk format. */
+export const queueCountMax = 10_000;
+export const workerCountMax = 1000;
+/**
+ * While a cluster has more parked jobs than this, new errors are cut short, to bound its memory.
+ */
+const longErrorsMax = 50_000;
+const shortErrorLength = 100;
+
+/** What only the leader knows about an attempt, for its event (format 7). */
+export interface AttemptFacts {
+  /** The job's key, if it has one. null if it's unknown, or an event can't have it. */
+  readonly key?: string | null | undefined;
+  readonly addedAtMs?: number | undefined;
+  readonly startedAtMs?: number | undefined;
+  readonly worker?: string | undefined;
+  readonly isPostponed?: true | undefined;
+}
+
+export interface WithFacts {
+  /** The facts that differ between jobs, with one item per job. A job with null gets no event. */
+  readonly facts?: readonly (AttemptFacts | null)[] | undefined;
+  /** The facts that all jobs of the change have in common. */
+  readonly shared?: Pick<AttemptFacts, "addedAtMs" | "startedAtMs" | "worker">;
+}
+
+/** The end of an attempt that has taken effect. */
+export interface AttemptEnd {
+  readonly offset: number;
+  readonly attempt: number;
+  readonly facts: AttemptFacts;
+  /** The job's new state, if the attempt failed or was postponed. */
+  readonly failed?: ParkedJob;
+  readonly result?: { readonly log: number; readonly offset: number } | undefined;
+}
+
+export type QueueChange =
+  | (Pick<QueueRow, "log" | "name" | "settings"> & {
+      readonly type: "create";
+      /** The offset of the first job. It's clamped to the log's start and end. */
+      readonly from: number;
+      /** True if the queue is created without options (format 5). */
+      readonly isProvisional?: boolean;
+    })
+  | ({ readonly queue: number } & (
+      | { readonly type: "set"; readonly settings: Partial<QueueSettings> }
+      /** Gives a provisional queue its first options (format 5). */
+      | {
+          readonly type: "adopt";
+          readonly settings: Partial<QueueSettings>;
+          readonly from: number | "latest";
+        }
+      /** Notes that a worker is about to get these jobs (format 5). */
+      | { readonly type: "note"; readonly worker: string; readonly noted: readonly NotedJob[] }
+      /** Undoes `note` for the jobs with these leases (format 5). */
+      | { readonly type: "unnote"; readonly noted: readonly NotedJob[] }
+      | { readonly type: "delete" }
+      | { readonly type: "join"; readonly worker: string; readonly name: string }
+      | { readonly type: "leave"; readonly worker: string }
+      | ({ readonly type: "done"; readonly offsets: readonly number[] } & WithFacts)
+      /** Finishes jobs in any state, without counting them as done (format 4). */
+      | {
+          readonly type: "cancel";
+          readonly offsets: readonly number[];
+          /** Default: cancelled. Has no effect before format 5. */
+          readonly outcome?: StoredOutcome | undefined;
+        }
+      /** Sets `reserved` and `earlier` (format 4). */
+      | {
+          readonly type: "reserve";
+          readonly count: number;
+          readonly earlier?: readonly EarlierStarts[];
+        }
+      /** Sets `levelFloors` (format 6). */
+      | { readonly type: "levels"; readonly floors: readonly number[] }
+      /** Parks jobs that are open. */
+      | { readonly type: "park"; readonly jobs: readonly ParkedJob[] }
+      /**
+       * Parks failed jobs. Each comes with its attempt number, and is skipped if already settled.
+       */
+      | ({
+          readonly type: "fail";
+          readonly jobs: readonly (readonly [number, ParkedJob])[];
+        } & WithFacts)
+      | {
+          readonly type: "run" | "drop";
+          /** True to change only dead jobs, false to change only the other parked jobs. */
+          readonly isDead: boolean;
+          readonly offsets: readonly number[];
+        }
+    ));
+
+export interface QueueAnswer {
+  /** undefined if there is no such queue. */
+  readonly queue: number | undefined;
+  /** How many queues, workers or jobs were added or changed. */
+  readonly count: number;
+}
+
+/** Finishes a job together with an append. */
+export interface JobStep {
+  readonly queue: number;
+  readonly offset: number;
+  readonly attempt: number;
+  readonly facts?: AttemptFacts | undefined;
+}
+
+/** Why an attempt can't be settled. */
+export type JobFault = "unknown-queue" | "job-finished" | "lease-lost";
+
+/** A queue's state. Only the table may change it. */
+export interface Queue extends Pick<QueueRow, "queue" | "log" | "name"> {
+  settings: QueueSettings;
+  done: number;
+  skipped: number;
+  erased?: number | undefined;
+  reserved?: number | undefined;
+  earlier?: readonly EarlierStarts[] | undefined;
+  first?: number | undefined;
+  knownFrom?: number | undefined;
+  provisionalEnd?: number | undefined;
+  levelFloors?: readonly number[] | undefined;
+  /**
+   * The leases from `note` changes, by offset. Each lasts until its job changes or its worker
+   * leaves.
+   */
+  readonly noted: Map<number, { readonly worker: string; readonly lease: string }>;
+  readonly jobs: JobPages;
+  readonly workers: Map<string, WorkerRow>;
+  /** Called after a job has changed. If the queue itself has changed, `offset` is undefined. */
+  onChange?: ((offset?: number, isCancelled?: boolean) => void) | undefined;
+}
+
+/** Where a log starts and ends; undefined if there is no such log, or it can't have queues. */
+type BoundsOf = (
+  log: number,
+) => { readonly startOffset: number; readonly endOffset: number } | undefined;
+
+/** In a restored cluster, queues keep their numbers and their jobs, but have no workers. */
+export const inheritQueues: Inherit = (saved, skip) => ({
+  ...saved,
+  workers: [],
+  floors: { ...saved.floors, queue: skip.number(saved.floors.queue) },
+});
+
+/** Strips the queue fields of format 7. Event logs become plain logs. */
+export function withoutEvents(state: Checkpoint): Checkpoint {
+  const queues = state.queues.map((row) => {
+    const { events: _, ...settings } = row.settings;
+    return { ...row, settings };
+  });
+  const erasures = state.erasures.map(({ digest: _, ...row }) => row);
+  const jobPages = state.jobPages.map((page) => withJobs(page, ({ lease: _, ...job }) => job));
+  const plain = { ...state, queues, erasures, jobPages };
+  if (state.named === undefined) return plain;
+  const { eventsOf: _source, ...defaultRetention } = state.named.defaultRetention;
+  const logs = state.named.logs.map(({ row: { eventsOf: _, ...row }, ...log }) => ({
+    row,
+    ...log,
+  }));
+  return { ...plain, named: { ...state.named, defaultRetention, logs } };
+}
+
+/** Strips the queue fields of format 6. Jobs then start in offset order, without priorities. */
+export function withoutPriorities(state: Checkpoint): Checkpoint {
+  const queues = state.queues.map(({ levelFloors: _, ...row }) => {
+    const { priorities: _on, ...settings } = row.settings;
+    return { ...row, settings };
+  });
+  return { ...state, queues, jobPages: state.jobPages.map(olderPage) };
+}
+
+/** Strips the queue fields of format 5. The outcomes of finished jobs become unknown. */
+export function withOlderQueues(state: Checkpoint): Checkpoint {
+  return {
+    ...state,
+    queues: state.queues.map(
+      ({ first: _, knownFrom: _known, provisionalEnd: _end, ...row }) => row,
+    ),
+    workers: state.workers.map(({ noted: _, ...row }) => row),
+    outcomes: [],
+  };
+}
+
+type QueueRows = Pick<Rows, "queues" | "workers" | "jobPages">;
+
+export class QueueTable {
+  /** Every new queue gets a higher number than this. */
+  lastQueue: number;
+  /** The number of parked jobs in all queues. */
+  parkedCount = 0;
+  pageCount = 0;
+  /** Called when an attempt ends, if the entry has `AttemptFacts` for it. */
+  onEnd: ((queue: Queue, ending: AttemptEnd) => void) | undefined;
+  readonly #queues = new Map<number, Queue>();
+  /** The queues, by log and then by name. */
+  readonly #named = new Map<number, Map<string, Queue>>();
+  /**
+   * Caches each queue's captured rows until it changes. The next field caches those of all queues.
+   */
+  readonly #rows = new Map<Queue, QueueRows>();
+  #captured: (QueueRows & Pick<Rows, "outcomes">) | undefined;
+  readonly #boundsOf: BoundsOf;
+  readonly #outcomes: Outcomes;
+  readonly #keepsOutcomes: () => boolean;
+
+  /** @param keepsOutcomes Returns true if the current disk format stores the outcomes of jobs. */
+  constructor(saved: Checkpoint, boundsOf: BoundsOf, keepsOutcomes: () => boolean) {
+    const { queues, workers, jobPages, outcomes, floors } = saved;
+    this.#outcomes = new Outcomes(outcomes);
+    this.#keepsOutcomes = keepsOutcomes;
+    this.lastQueue = floors?.queue ?? 0;
+    this.#boundsOf = boundsOf;
+    for (const row of queues) this.#add(row);
+    for (const { noted = [], ...row } of workers) {
+      const queue = this.#queues.get(row.queue);
+      queue?.workers.set(row.worker, row);
+      if (queue !== undefined) note(queue, row.worker, noted);
+    }
+    for (const row of jobPages) this.#queues.get(row.queue)?.jobs.load(row);
+    for (const queue of this.#queues.values()) this.#count(queue, 1);
+  }
+
+  /** Adds a queue's parked jobs and pages to the table's totals, or subtracts them. */
+  #count({ jobs }: Queue, sign: 1 | -1): void {
+    this.parkedCount += sign * jobs.parkedCount;
+    this.pageCount += sign * jobs.pageCount;
+  }
+
+  /** The number of queues. */
+  get size(): number {
+    return this.#queues.size;
+  }
+
+  /** The queues of one log, or of all logs, by rising number. */
+  all(log?: number): Queue[] {
+    return [...((log === undefined ? this.#queues : this.#named.get(log))?.values() ?? [])];
+  }
+
+  get(queue: number): Queue | undefined {
+    return this.#queues.get(queue);
+  }
+
+  find(log: number, name: string): Queue | undefined {
+    return this.#named.get(log)?.get(name);
+  }
+
+  capture(): QueueRows & Pick<Rows, "outcomes"> {
+    if (this.#captured !== undefined) return this.#captured;
+    const [queues, workers, jobPages]: [QueueRow[], WorkerRow[], JobPageRow[]] = [[], [], []];
+    for (const queue of this.#queues.values()) {
+      const rows = this.#rows.get(queue) ?? this.#capture(queue);
+      for (const row of rows.queues) queues.push(row);
+      for (const row of rows.workers) workers.push(row);
+      for (const row of rows.jobPages) jobPages.push(row);
+    }
+    return (this.#captured = { queues, workers, outcomes: this.#outcomes.capture(), jobPages });
+  }
+
+  #capture(queue: Queue): QueueRows {
+    const rows = {
+      queues: [rowOf(queue)],
+      workers: workerRowsOf(queue),
+      jobPages: queue.jobs.capture(),
+    };
+    this.#rows.set(queue, rows);
+    return rows;
+  }
+
+  /** Call this with every change of a queue. Otherwise, the next checkpoint misses the change. */
+  #touch(queue: Queue): void {
+    this.#rows.delete(queue);
+    this.#captured = undefined;
+  }
+
+  /**
+   * Marks the outcomes below an offset as forgotten. A finished job there without a stored outcome
+   * is no longer assumed to have succeeded.
+   */
+  #forgetBelow(queue: Queue | undefined, offset: number): void {
+    if (queue?.knownFrom === undefined) return;
+    this.#touch(queue);
+    queue.knownFrom = Math.max(queue.knownFrom, offset);
+  }
+
+  floors(): Partial<Floors> {
+    return { queue: this.lastQueue };
+  }
+
+  #add({ floor, ...row }: QueueRow): void {
+    const queue = {
+      ...row,
+      jobs: new JobPages(row.queue, floor),
+      workers: new Map(),
+      noted: new Map(),
+    };
+    this.#touch(queue);
+    this.#queues.set(row.queue, queue);
+    const ofLog = this.#named.get(row.log) ?? new Map<string, Queue>();
+    this.#named.set(row.log, ofLog.set(row.name, queue));
+  }
+
+  apply(change: QueueChange, timestampMs: number): QueueAnswer {
+    if (change.type === "create") return this.#create(change);
+    const queue = this.#queues.get(change.queue);
+    if (queue !== undefined) this.#touch(queue);
+    return { queue: queue?.queue, count: queue ? this.#change(queue, change, timestampMs) : 0 };
+  }
+
+  #create(change: QueueChange & { type: "create" }): QueueAnswer {
+    const { log, name, settings, from, isProvisional = false } = change;
+    const known = this.find(log, name);
+    const bounds = this.#boundsOf(log);
+    if (known !== undefined || bounds === undefined || this.#queues.size >= queueCountMax) {
+      return { queue: known?.queue, count: 0 };
+    }
+    const floor = Math.min(Math.max(from, bounds.startOffset), bounds.endOffset);
+    this.lastQueue += 1;
+    this.#add({
+      queue: this.lastQueue,
+      log,
+      name,
+      settings,
+      floor,
+      done: 0,
+      skipped: 0,
+      ...(this.#keepsOutcomes() && { first: floor, knownFrom: floor }),
+      ...(isProvisional && { provisionalEnd: bounds.endOffset }),
+    });
+    return { queue: this.lastQueue, count: 1 };
+  }
+
+  #change(queue: Queue, change: Exclude<QueueChange, { type: "create" }>, nowMs: number): number {
+    const { jobs, workers, noted } = queue;
+    const each = <Item>(items: readonly Item[], act: (item: Item, at: number) => boolean): number =>
+      items.filter(act).length;
+    switch (change.type) {
+      case "set":
+        return configure(queue, change.settings);
+      case "adopt":
+        return this.#adopt(queue, change);
+      case "note":
+        return note(queue, change.worker, change.noted);
+      case "unnote":
+        return each(
+          change.noted,
+          ([offset, lease]) => noted.get(offset)?.lease === lease && noted.delete(offset),
+        );
+      case "delete":
+        this.#delete(queue);
+        return 1;
+      case "join":
+        if (workers.size >= workerCountMax && !workers.has(change.worker)) return 0;
+        queue.provisionalEnd = undefined;
+        join(queue, change.worker, change.name);
+        return 1;
+      case "leave":
+        for (const [offset, { worker }] of noted)
+          if (worker === change.worker) noted.delete(offset);
+        return Number(workers.delete(change.worker));
+      case "done":
+        return each(
+          change.offsets,
+          (offset, at) =>
+            !isFinished(queue, offset) && this.#done(queue, offset, factsAt(change, at)),
+        );
+      case "cancel":
+        return each(change.offsets, (offset) => {
+          const isUnfinished = jobs.isOpen(offset) || jobs.parked(offset) !== undefined;
+          return isUnfinished && this.#end(queue, offset, change.outcome ?? "cancelled", true);
+        });
+      case "reserve":
+        queue.reserved = change.count;
+        queue.earlier = change.earlier;
+        return 1;
+      case "levels":
+        queue.levelFloors = change.floors;
+        return 1;
+      case "park":
+        return each(
+          change.jobs,
+          (job) => jobs.isOpen(job.offset) && this.#set(queue, job.offset, job),
+        );
+      case "fail":
+        return each(change.jobs, ([attempt, job], at) =>
+          this.#fail(queue, attempt, job, factsAt(change, at)),
+        );
+      case "run":
+      case "drop":
+        return each(change.offsets, (offset) => {
+          const job = jobs.parked(offset);
+          if (job === undefined || (job.state === "dead") !== change.isDead) return false;
+          if (change.type === "drop") return this.#end(queue, offset, "cancelled");
+          return this.#set(queue, offset, dueAt(job, nowMs));
+        });
+    }
+  }
+
+  #adopt(queue: Queue, { settings, from }: QueueChange & { type: "adopt" }): number {
+    if (queue.provisionalEnd === undefined) return 0;
+    queue.first = Math.max(queue.first ?? 0, from === "latest" ? queue.provisionalEnd : from);
+    this.#skipTo(queue, queue.first);
+    return configure(queue, settings);
+  }
+
+  /** How a job has ended. Call this only for a finished job. */
+  outcomeOf({ queue, first = 0, knownFrom = Infinity }: Queue, offset: number): JobOutcome {
+    const unlisted = offset < first ? "skipped" : offset < knownFrom ? "unknown" : "done";
+    return this.#outcomes.get(queue, offset) ?? unlisted;
+  }
+
+  /** Finishes a job that didn't succeed. A dead job always gets the outcome "failed". */
+  #end(queue: Queue, offset: number, outcome: StoredOutcome, isCancelled = false): true {
+    if (this.#keepsOutcomes()) {
+      const how = queue.jobs.parked(offset)?.state === "dead" ? "failed" : outcome;
+      for (const [number, old] of this.#outcomes.add([queue.queue, offset, how]))
+        this.#forgetBelow(this.#queues.get(number), old + 1);
+    }
+    return this.#set(queue, offset, undefined, isCancelled);
+  }
+
+  #set(queue: Queue, offset: number, job: ParkedJob | undefined, isCancelled = false): true {
+    // Older formats stored no outcomes, so those of the jobs finished so far are unknown.
+    if (queue.knownFrom === undefined && this.#keepsOutcomes())
+      queue.knownFrom = queue.jobs.finishedTo;
+    if (queue.noted.size > 0) queue.noted.delete(offset);
+    const error =
+      this.parkedCount > longErrorsMax ? job?.error?.slice(0, shortErrorLength) : undefined;
+    this.#touch(queue);
+    this.#count(queue, -1);
+    // A slice would keep the whole text in memory, so it's copied.
+    queue.jobs.set(offset, job && error ? { ...job, error: Buffer.from(error).toString() } : job);
+    this.#count(queue, 1);
+    queue.onChange?.(offset, isCancelled);
+    return true;
+  }
+
+  #fail(queue: Queue, attempt: number, job: ParkedJob, facts?: AttemptFacts): boolean {
+    const { offset, lease } = job;
+    if (this.faultOf({ queue: queue.queue, offset, attempt }) !== undefined) return false;
+    if (lease !== undefined && lease === queue.jobs.parked(offset)?.lease) return false;
+    if (facts) this.onEnd?.(queue, { offset, attempt, facts, failed: job });
+    return this.#set(queue, offset, job);
+  }
+
+  #done(queue: Queue, offset: number, facts?: AttemptFacts, result?: AttemptEnd["result"]): true {
+    if (facts) {
+      const attempt = (queue.jobs.parked(offset)?.attempts ?? 0) + 1;
+      this.onEnd?.(queue, { offset, attempt, facts, result });
+    }
+    queue.done += 1;
+    return this.#set(queue, offset, undefined);
+  }
+
+  #delete(queue: Queue): void {
+    this.#touch(queue);
+    this.#count(queue, -1);
+    this.#queues.delete(queue.queue);
+    this.#named.get(queue.log)?.delete(queue.name);
+    queue.onChange?.();
+  }
+
+  dropLog(log: number): void {
+    for (const queue of this.all(log)) this.#delete(queue);
+    this.#named.delete(log);
+  }
+
+  /** Why an attempt can't be settled, or undefined if it can. */
+  faultOf({ queue: number, offset, attempt }: JobStep): JobFault | undefined {
+    const queue = this.#queues.get(number);
+    if (queue === undefined) return "unknown-queue";
+    if (isFinished(queue, offset)) return "job-finished";
+    return (queue.jobs.parked(offset)?.attempts ?? 0) + 1 === attempt ? undefined : "lease-lost";
+  }
+
+  /** Finishes a job. Call this only if `faultOf` has returned undefined. */
+  step({ queue: number, offset, facts }: JobStep, result?: AttemptEnd["result"]): void {
+    const queue = this.#queues.get(number);
+    if (queue !== undefined) this.#done(queue, offset, facts, result);
+  }
+
+  /** The names of the logs that the queues of a log have in their setting `events`. */
+  eventsOf(log: number): string[] {
+    return this.all(log).flatMap(({ settings }) => settings.events ?? []);
+  }
+
+  countOf(log: number): number {
+    return this.#named.get(log)?.size ?? 0;
+  }
+
+  /**
+   * Cancels the jobs whose records a rewrite has removed. They count as skipped.
+   *
+   * @param removal `runs` are those of the rewrite. `areJobs` is false for tombstones.
+   */
+  removed(
+    log: number,
+    removal: { baseOffset: number; runs: readonly number[]; areJobs: boolean },
+  ): void {
+    const { baseOffset, runs, areJobs } = removal;
+    for (const queue of this.all(log)) {
+      const { jobs, skipped } = queue;
+      const { firstKept } = jobs;
+      for (let at = 0, to = baseOffset; at < runs.length; at += 2) {
+        const from = to + (runs[at] ?? 0);
+        to = from + (runs[at + 1] ?? 0);
+        for (let offset = Math.max(from, firstKept); offset < to; offset += 1) {
+          if (!jobs.isOpen(offset) && jobs.parked(offset) === undefined) continue;
+          this.#end(queue, offset, "skipped", true);
+          if (areJobs) queue.skipped += 1;
+        }
+      }
+      if (queue.skipped === skipped) continue;
+      queue.erased = (queue.erased ?? 0) + queue.skipped - skipped;
+      queue.onChange?.();
+    }
+  }
+
+  /** The first record of a log that a queue still needs. */
+  firstKept(log: number): number {
+    return this.all(log).reduce((first, { jobs }) => Math.min(first, jobs.firstKept), Infinity);
+  }
+
+  /** Skips the jobs whose records a trim has deleted. */
+  trimmed(log: number, startOffset: number): void {
+    for (const queue of this.all(log)) {
+      const count = this.#skipTo(queue, startOffset);
+      if (count === 0) continue;
+      queue.skipped += count;
+      // Trimmed jobs can't be looked up, so don't evict other outcomes to store theirs.
+      this.#forgetBelow(queue, startOffset);
+      queue.onChange?.();
+    }
+  }
+
+  #skipTo(queue: Queue, offset: number): number {
+    this.#touch(queue);
+    this.#count(queue, -1);
+    const count = queue.jobs.skipTo(offset);
+    this.#count(queue, 1);
+    return count;
+  }
+}
+
+function factsAt({ facts, shared = {} }: WithFacts, at: number): AttemptFacts | undefined {
+  const own = facts?.[at];
+  if (!own) return undefined;
+  const { key, addedAtMs = shared.addedAtMs, startedAtMs = shared.startedAtMs } = own;
+  const { worker = shared.worker, isPostponed } = own;
+  return { key, addedAtMs, startedAtMs, worker, isPostponed };
+}
+
+function rowOf(state: Queue): QueueRow {
+  const { queue, log, name, settings, jobs, done, skipped, erased, reserved = 0, earlier } = state;
+  const { first, knownFrom, provisionalEnd, levelFloors } = state;
+  const row = { queue, log, name, settings, floor: jobs.floor, done, skipped };
+  return {
+    ...row,
+    ...(erased !== undefined && { erased }),
+    ...(reserved > 0 && { reserved }),
+    ...(earlier && { earlier }),
+    ...(first !== undefined && { first }),
+    ...(knownFrom !== undefined && { knownFrom }),
+    ...(provisionalEnd !== undefined && { provisionalEnd }),
+    ...(levelFloors && { levelFloors }),
+  };
+}
+
+function workerRowsOf({ workers, noted }: Queue): WorkerRow[] {
+  const lists = new Map<string, NotedJob[]>();
+  for (const [offset, { worker, lease }] of [...noted].sort(([one], [other]) => one - other)) {
+    const list = lists.get(worker) ?? [];
+    list.push([offset, lease]);
+    lists.set(worker, list);
+  }
+  return [...workers.values()]
+    .sort((one, other) => (one.worker < other.worker ? -1 : 1))
+    .map((row) => (lists.has(row.worker) ? { ...row, noted: lists.get(row.worker) } : row));
+}
+
+function configure(queue: Queue, settings: Partial<QueueSettings>): 1 {
+  queue.provisionalEnd = undefined;
+  queue.settings = { ...queue.settings, ...settings };
+  for (const { worker, name } of queue.workers.values()) join(queue, worker, name);
+  queue.onChange?.();
+  return 1;
+}
+
+function note(queue: Queue, worker: string, jobs: readonly NotedJob[]): number {
+  if (!queue.workers.has(worker)) return 0;
+  for (const [offset, lease] of jobs) queue.noted.set(offset, { worker, lease });
+  return jobs.length;
+}
+
+/** No worker can finish a dead job, so it counts as finished here. */
+function isFinished({ jobs }: Queue, offset: number): boolean {
+  return !jobs.isOpen(offset) && (jobs.parked(offset)?.state ?? "dead") === "dead";
+}
+
+/** Registers a worker with its longest lease, which is how long a new leader must wait for it. */
+function join({ queue, workers, settings }: Queue, worker: string, name: string): void {
+  const leaseMs = Math.max(settings.leaseMs, workers.get(worker)?.leaseMs ?? 0);
+  workers.set(worker, { queue, worker, name, leaseMs });
+}
+
+function dueAt(job: ParkedJob, atMs: number): ParkedJob {
+  if (job.state === "retry") return { ...job, atMs };
+  const { offset, hash, level, lease } = job;
+  return {
+    offset,
+    state: "waiting",
+    atMs,
+    attempts: 0,
+    hash,
+    ...(level !== undefined && { level }),
+    ...(lease !== undefined && { lease }),
+  };
+}

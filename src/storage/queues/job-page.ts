@@ -1,0 +1,310 @@
+/**
+ * A `JobPageRow` as a node keeps it in memory. Objects for two million jobs wouldn't fit into the
+ * heap of a node with 1 GiB. So a delayed job is three numbers, and the other parked jobs are
+ * packed into a buffer. These bytes are never stored or sent:
+ *
+ * | bytes | field                                                                        |
+ * | ----- | ---------------------------------------------------------------------------- |
+ * | 1     | the offset within the page                                                   |
+ * | 1     | the state, as an index of `states`                                           |
+ * | 8     | `atMs`                                                                       |
+ * | 8     | `hash`                                                                       |
+ * | 4     | the length of the rest                                                       |
+ * | rest  | JSON: `[attempts, error, level, attemptsMax, lease]`, without trailing nulls |
+ *
+ * Invariants: a page has the same fields and the same JSON as a plain row. A buffer never changes,
+ * so the copies of a page share it.
+ */
+import { parseJson } from "../../common/text/parse-json.js";
+import type { JobPageRow, ParkedJob } from "../checkpoint/rows.js";
+
+/** The number of jobs in a page. */
+export const pageJobs = 256;
+/** A delayed job's level shares a number with its hash, which has 32 bits and a sign. */
+const levelUnit = 2 ** 32;
+const states = ["waiting", "delayed", "retry", "dead"] as const;
+const field = { state: 1, atMs: 2, hash: 10, length: 18, rest: 22 };
+/** A page is packed again after this many changes. Until then, its new jobs are objects. */
+const changesMax = 32;
+/** For fewer jobs than this, a buffer or a tally isn't worth its own memory. */
+const manyJobs = 8;
+const noBytes = Buffer.alloc(0);
+
+/** A job, or its position in the buffer. */
+type Item = ParkedJob | number;
+type Rest = [number, (string | null)?, (number | null)?, (number | null)?, string?];
+type Visitor = (offset: number, state: ParkedJob["state"], atMs: number, hash: number) => void;
+
+/** The number of a page's parked jobs in each state, as users see it. */
+interface Tally {
+  waiting: number;
+  delayed: number;
+  dead: number;
+  /** When the first of the waiting jobs became due. */
+  oldestAtMs: number;
+  /** The tally is right from this time until just before `toMs`. */
+  fromMs: number;
+  toMs: number;
+}
+
+/** The state that users see for a parked job, unless a worker holds it. */
+export function stateAt(
+  nowMs: number,
+  state: ParkedJob["state"],
+  atMs: number,
+): "waiting" | "delayed" | "dead" {
+  if (state === "dead" || state === "waiting") return state;
+  return atMs > nowMs ? "delayed" : "waiting";
+}
+
+export class JobPage implements JobPageRow {
+  readonly queue: number;
+  readonly page: number;
+  readonly closed: number[];
+  /** Reading this unpacks all jobs. */
+  declare readonly parked: readonly ParkedJob[];
+  declare delayed?: number[];
+  /** By rising offset. */
+  #items: Item[];
+  #bytes = noBytes;
+  #changeCount = 0;
+  #tally: Tally | undefined;
+
+  /** JSON, spreads and checksums would miss a getter of the class. */
+  static readonly #parked = {
+    enumerable: true,
+    get(this: JobPage): readonly Item[] {
+      return this.#bytes === noBytes ? this.#items : this.#items.map((item) => this.#jobOf(item));
+    },
+  };
+
+  /** The page shares the row's arrays, so change only a `copy` of it. */
+  constructor({ queue, page, closed, parked, delayed }: JobPageRow) {
+    this.queue = queue;
+    this.page = page;
+    this.closed = closed as number[];
+    this.#items = parked as Item[];
+    Object.defineProperty(this, "parked", JobPage.#parked);
+    if (delayed !== undefined) this.delayed = delayed as number[];
+  }
+
+  copy(): JobPage {
+    const { queue, page, closed, delayed = [] } = this;
+    const lists = { closed: closed.slice(), parked: [], delayed: delayed.slice() };
+    const copy = new JobPage({ queue, page, ...lists });
+    copy.#items = this.#items.slice();
+    copy.#bytes = this.#bytes;
+    copy.#changeCount = this.#changeCount;
+    return copy;
+  }
+
+  /** The number of parked jobs, including the delayed ones. */
+  get size(): number {
+    return this.#items.length + (this.delayed?.length ?? 0) / 3;
+  }
+
+  /** The offset of the first parked job; Infinity if there is none. */
+  get firstOffset(): number {
+    return Math.min(this.#offsetAt(0), this.delayed?.[0] ?? Infinity);
+  }
+
+  get(offset: number): ParkedJob | undefined {
+    const place = this.#placeOf(offset);
+    if (this.#offsetAt(place) === offset) return this.#jobOf(this.#items[place] ?? 0);
+    const { delayed = [] } = this;
+    const at = placeOf(delayed, offset);
+    return delayed[at] === offset ? delayedAt(delayed, at) : undefined;
+  }
+
+  /** Parks a job. With undefined, removes it. */
+  set(offset: number, job: ParkedJob | undefined): void {
+    const [items, delayed] = [this.#items, (this.delayed ??= [])];
+    const [place, at] = [this.#placeOf(offset), placeOf(delayed, offset)];
+    if (this.#offsetAt(place) === offset) items.splice(place, 1);
+    if (delayed[at] === offset) delayed.splice(at, 3);
+    if (job?.state === "delayed")
+      delayed.splice(at, 0, offset, job.atMs, job.hash + (job.level ?? 0) * levelUnit);
+    else if (job !== undefined) items.splice(place, 0, job);
+    this.#tally = undefined;
+    this.#changeCount += 1;
+    if (this.#changeCount >= Math.min(changesMax, items.length)) this.pack();
+  }
+
+  /** Removes the parked jobs below an offset. */
+  removeBelow(offset: number): void {
+    this.#items.splice(0, this.#placeOf(offset));
+    this.delayed?.splice(0, placeOf(this.delayed, offset));
+    this.#tally = undefined;
+    this.pack();
+  }
+
+  /** Visits the parked jobs in any order, without unpacking them. */
+  each(visit: Visitor): void {
+    const [bytes, first, delayed] = [this.#bytes, this.page * pageJobs, this.delayed ?? []];
+    for (const item of this.#items) {
+      if (typeof item === "number") {
+        const atMs = bytes.readDoubleLE(item + field.atMs);
+        const hash = bytes.readDoubleLE(item + field.hash);
+        visit(first + (bytes[item] ?? 0), stateIn(bytes, item), atMs, hash);
+      } else visit(item.offset, item.state, item.atMs, item.hash);
+    }
+    for (let at = 0; at < delayed.length; at += 3)
+      visit(delayed[at] ?? 0, "delayed", delayed[at + 1] ?? 0, (delayed[at + 2] ?? 0) | 0);
+  }
+
+  /** The parked jobs, including the delayed ones, by offset. */
+  all(): ParkedJob[] {
+    const { parked, delayed = [] } = this;
+    const jobs = [...parked];
+    for (let at = 0; at < delayed.length; at += 3) jobs.push(delayedAt(delayed, at));
+    return parked.length === 0 ? jobs : jobs.sort((one, other) => one.offset - other.offset);
+  }
+
+  /** Like `all`, in any order, and with only the earliest delayed job of each level. */
+  earliest(): ParkedJob[] {
+    const { parked, delayed = [] } = this;
+    const places = new Map<number, number>();
+    for (let at = 0; at < delayed.length; at += 3) {
+      const level = Math.round((delayed[at + 2] ?? 0) / levelUnit) | 0;
+      const best = places.get(level);
+      if (best === undefined || (delayed[at + 1] ?? 0) < (delayed[best + 1] ?? 0))
+        places.set(level, at);
+    }
+    return [...parked, ...Array.from(places.values(), (at) => delayedAt(delayed, at))];
+  }
+
+  /** Counts the jobs again only if one has changed or become due. @param except Jobs to omit. */
+  tally(nowMs: number, except?: ReadonlyMap<number, unknown>): Readonly<Tally> {
+    const known = except === undefined ? this.#tally : undefined;
+    if (known !== undefined && known.fromMs <= nowMs && nowMs < known.toMs) return known;
+    const tally = {
+      waiting: 0,
+      delayed: 0,
+      dead: 0,
+      oldestAtMs: Infinity,
+      fromMs: nowMs,
+      toMs: Infinity,
+    };
+    this.each((offset, stored, atMs) => {
+      if (except?.has(offset) === true) return;
+      const state = stateAt(nowMs, stored, atMs);
+      tally[state] += 1;
+      if (state === "delayed") tally.toMs = Math.min(tally.toMs, atMs);
+      if (state === "waiting") tally.oldestAtMs = Math.min(tally.oldestAtMs, atMs);
+    });
+    if (except === undefined && this.size >= manyJobs) this.#tally = tally;
+    return tally;
+  }
+
+  /** Frees the spare capacity of arrays that have grown. */
+  shrink(): void {
+    this.#items = this.#items.slice();
+    if (this.delayed !== undefined) this.delayed = this.delayed.slice();
+  }
+
+  /** Moves the jobs into a new buffer, if there are enough of them. */
+  pack(): this {
+    const [items, old] = [this.#items, this.#bytes];
+    if (items.length < manyJobs) {
+      if (old !== noBytes) [this.#items, this.#bytes] = [[...this.parked], noBytes];
+      return this;
+    }
+    const rests = items.map((item) => (typeof item === "number" ? "" : restOf(item)));
+    const lengthOf = (item: Item, nth: number): number =>
+      typeof item === "number"
+        ? endIn(old, item) - item
+        : field.rest + Buffer.byteLength(rests[nth] ?? "");
+    const bytes = Buffer.alloc(items.map(lengthOf).reduce((sum, length) => sum + length));
+    let end = 0;
+    this.#items = items.map((item, nth) => {
+      const at = end;
+      if (typeof item === "number") old.copy(bytes, at, item, endIn(old, item));
+      else write(item, rests[nth] ?? "", bytes, at);
+      end = endIn(bytes, at);
+      return at;
+    });
+    [this.#bytes, this.#changeCount] = [bytes, 0];
+    return this;
+  }
+
+  #jobOf(item: Item): ParkedJob {
+    return typeof item === "number" ? read(this.page, this.#bytes, item) : item;
+  }
+
+  #offsetAt(place: number): number {
+    const item = this.#items[place];
+    if (typeof item !== "number") return item?.offset ?? Infinity;
+    return this.page * pageJobs + (this.#bytes[item] ?? 0);
+  }
+
+  #placeOf(offset: number): number {
+    let low = 0;
+    for (let high = this.#items.length; low < high;) {
+      const middle = (low + high) >> 1;
+      if (this.#offsetAt(middle) < offset) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+/** Packs a checked row as soon as it's parsed, so that the heap never holds all rows as objects. */
+export function packed(row: object): JobPage {
+  return new JobPage(row as JobPageRow).pack();
+}
+
+function restOf({ attempts, error, level, attemptsMax, lease }: ParkedJob): string {
+  const rest = [attempts, error, level, attemptsMax, lease];
+  return JSON.stringify(rest.slice(0, rest.findLastIndex((value) => value !== undefined) + 1));
+}
+
+function write(job: ParkedJob, rest: string, bytes: Buffer, at: number): void {
+  bytes[at] = job.offset % pageJobs;
+  bytes[at + field.state] = states.indexOf(job.state);
+  bytes.writeDoubleLE(job.atMs, at + field.atMs);
+  bytes.writeDoubleLE(job.hash, at + field.hash);
+  bytes.writeUInt32LE(bytes.write(rest, at + field.rest), at + field.length);
+}
+
+function read(page: number, bytes: Buffer, at: number): ParkedJob {
+  const rest = bytes.toString("utf8", at + field.rest, endIn(bytes, at));
+  const [attempts, error, level, attemptsMax, lease] = parseJson(rest) as Rest;
+  const job: { -readonly [Name in keyof ParkedJob]: ParkedJob[Name] } = {
+    offset: page * pageJobs + (bytes[at] ?? 0),
+    state: stateIn(bytes, at),
+    atMs: bytes.readDoubleLE(at + field.atMs),
+    attempts,
+    hash: bytes.readDoubleLE(at + field.hash),
+  };
+  if (typeof error === "string") job.error = error;
+  if (typeof level === "number") job.level = level;
+  if (typeof attemptsMax === "number") job.attemptsMax = attemptsMax;
+  if (lease !== undefined) job.lease = lease;
+  return job;
+}
+
+function stateIn(bytes: Buffer, at: number): ParkedJob["state"] {
+  return states[bytes[at + field.state] ?? 0] ?? "waiting";
+}
+
+function endIn(bytes: Buffer, at: number): number {
+  return at + field.rest + bytes.readUInt32LE(at + field.length);
+}
+
+function delayedAt(delayed: readonly number[], at: number): ParkedJob {
+  const [offset, atMs, both] = [delayed[at] ?? 0, delayed[at + 1] ?? 0, delayed[at + 2] ?? 0];
+  const hash = both | 0;
+  if (hash === both) return { offset, state: "delayed", atMs, attempts: 0, hash };
+  return { offset, state: "delayed", atMs, attempts: 0, hash, level: (both - hash) / levelUnit };
+}
+
+/** Where a delayed job is, or belongs. */
+function placeOf(delayed: readonly number[], offset: number): number {
+  let low = 0;
+  for (let high = delayed.length / 3; low < high;) {
+    const middle = (low + high) >> 1;
+    if ((delayed[3 * middle] ?? 0) < offset) low = middle + 1;
+    else high = middle;
+  }
+  return 3 * low;
+}

@@ -1,0 +1,90 @@
+/**
+ * Converts cursors and cursor changes to and from their gRPC messages, for clients and nodes. In
+ * the messages, 0 means "no epoch", because the epoch of a claim is at least 1.
+ */
+import type { CursorDescription, CursorRequest } from "../../common/api/log-description.js";
+import { ProglogError } from "../../common/errors.js";
+import type { ChangeCursorRequest, Cursor } from "../../gen/log/v1/log.js";
+import { offsetFrom } from "../records.js";
+
+export function cursorToWire(cursor: CursorDescription): Cursor {
+  const { log, name, id, epoch, movedAt, group } = cursor;
+  return {
+    log,
+    name,
+    id,
+    epoch,
+    movedAt,
+    group,
+    offset: BigInt(cursor.offset),
+    lag: BigInt(cursor.lag),
+    deleted: cursor.deleted === undefined ? undefined : BigInt(cursor.deleted),
+    holder: cursor.holder ?? "",
+  };
+}
+
+/** @throws ProglogError */
+export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
+  if (wire === undefined) throw new ProglogError("internal", "The answer has no cursor.");
+  const { log, name, id, epoch, movedAt, deleted, group } = wire;
+  return {
+    log,
+    name,
+    id,
+    epoch,
+    movedAt,
+    offset: offsetFrom(wire.offset, "offset"),
+    lag: offsetFrom(wire.lag, "lag"),
+    ...(deleted !== undefined && { deleted: offsetFrom(deleted, "deleted") }),
+    holder: wire.holder === "" ? null : wire.holder,
+    ...(group !== undefined && { group }),
+  };
+}
+
+export function cursorChangeToWire(request: CursorRequest): ChangeCursorRequest {
+  const { log, name, id: cursorId = 0, logId } = request;
+  return { log, name, cursorId, logId, change: changeOf(request) };
+}
+
+function changeOf(request: CursorRequest): NonNullable<ChangeCursorRequest["change"]> {
+  switch (request.type) {
+    case "put": {
+      const { epoch = 0, reset = false } = request;
+      const from = request.from === undefined ? undefined : BigInt(request.from);
+      return { $case: "put", value: { offset: BigInt(request.offset), epoch, reset, from } };
+    }
+    case "claim": {
+      const { holder, epoch = 0, waitMs = 0, leaseMs } = request;
+      return { $case: "claim", value: { holder, epoch, waitMs, leaseMs } };
+    }
+    case "release":
+      return { $case: "release", value: { epoch: request.epoch } };
+    case "delete":
+      return { $case: "delete", value: {} };
+  }
+}
+
+/** @throws ProglogError `invalid-request` */
+export function cursorChangeFromWire(wire: ChangeCursorRequest): CursorRequest {
+  const { log, name, cursorId, logId, change } = wire;
+  const meant = { log, name, id: cursorId === 0 ? undefined : cursorId, logId };
+  switch (change?.$case) {
+    case "put": {
+      const { epoch, reset, from: seen } = change.value;
+      const offset = offsetFrom(change.value.offset, "offset");
+      const from = seen === undefined ? undefined : offsetFrom(seen, "from");
+      return { type: "put", log, name, id: meant.id, logId, offset, epoch, reset, from };
+    }
+    case "claim": {
+      const { holder, epoch, waitMs, leaseMs } = change.value;
+      const claim = { holder, waitMs, leaseMs, epoch: epoch === 0 ? undefined : epoch };
+      return { type: "claim", ...meant, ...claim };
+    }
+    case "release":
+      return { type: "release", ...meant, epoch: change.value.epoch };
+    case "delete":
+      return { type: "delete", ...meant };
+    case undefined:
+      throw new ProglogError("invalid-request", "The request doesn't say what to change.");
+  }
+}

@@ -1,0 +1,252 @@
+/** Topics and groups in the command, in the client and in `explain`, on a simulated cluster. */
+import { PassThrough } from "node:stream";
+
+import { afterEach, beforeEach, expect, test } from "vitest";
+
+import { runProglog } from "../../../../../src/cli/proglog/command-line.js";
+import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.js";
+import { partitionName } from "../../../../../src/common/api/log-description.js";
+import type { GroupDescription, GroupSummary } from "../../../../../src/common/api/kafka/topics.js";
+import { LogScope } from "../../../../../src/security/log-scope.js";
+import { TestCluster } from "../../../../../src/testing/index.js";
+import { drained } from "../../../../support/drained.js";
+import { anybody } from "../../../service/calls.js";
+import { surroundingsOf } from "../run-with.js";
+
+let cluster: TestCluster;
+const quiet = { onWarning: () => undefined };
+const partitions = [0, 1, 2].map((partition) => partitionName("clicks", partition));
+
+beforeEach(async () => {
+  cluster = await TestCluster.start({ nodes: 3, seed: 1 });
+  await cluster.client().logs();
+  await done(leader().topics.create("clicks", 3, { config: { "segment.ms": "60000" } }));
+  await fill(60);
+});
+afterEach(async () => cluster.close());
+
+function leader() {
+  return (cluster.leader()?.life ?? expect.unreachable()).core;
+}
+
+function follower() {
+  const node = cluster.nodes.find((one) => one !== cluster.leader());
+  return (node?.life ?? expect.unreachable()).core;
+}
+
+/** Lets time pass until a call of a node has ended. */
+async function done<T>(call: Promise<T>): Promise<T> {
+  let isOver = false;
+  const end = (): boolean => (isOver = true);
+  call.then(end, end);
+  await cluster.until(() => isOver);
+  return call;
+}
+
+async function fill(count: number): Promise<void> {
+  const client = cluster.client();
+  for (const log of partitions) await client.log(log).produceBatch(Array<string>(count).fill("x"));
+}
+
+async function commit(group: string, logs = partitions, offset = 0): Promise<void> {
+  const offsets = logs.map((log) => ({ log, offset, note: "" }));
+  await done(leader().cursors.groups.commit(group, offsets, { canMoveAny: true, allow: () => 0 }));
+}
+
+async function run(...words: string[]) {
+  const complaints: string[] = [];
+  const stdout = new PassThrough();
+  const code = await runProglog(words, surroundingsOf(cluster.client(quiet), complaints, stdout));
+  const printed = drained(stdout);
+  const rows = printed.split("\n").map((line) => line.split(/ {2,}/));
+  return { code, complaints, printed, rows };
+}
+
+async function json<T>(...words: string[]): Promise<T> {
+  const { code, complaints, printed } = await run(...words, "--json");
+  expect({ code, complaints }).toEqual({ code: exitCodes.done, complaints: [] });
+  return JSON.parse(printed) as T;
+}
+
+async function offsetsOf(group: string): Promise<(number | null)[]> {
+  const found = await json<GroupDescription>("groups", "show", `--name=${group}`);
+  return found.partitions.map(({ offset }) => offset);
+}
+
+async function findings(): Promise<string[]> {
+  const explanation = await cluster.client().cluster.explain();
+  return explanation.findings.map(({ code, detail }) => `${code}: ${detail}`);
+}
+
+test("a topic is one row, with its partitions inside", async () => {
+  await run("logs", "create", "clicks-old");
+  const { rows } = await run("topics");
+  expect(rows.slice(1, -1).map((row) => row.slice(0, 3).join())).toEqual([
+    "clicks,3,180",
+    "clicks-old,1,0",
+    "default,1,0",
+  ]);
+  const shown = await run("topics", "show", "clicks");
+  expect(shown.rows).toContainEqual(["setting", "segment.ms=60000"]);
+  expect(shown.rows).toContainEqual(["2", "clicks~2", "0", "60", "60", expect.any(String)]);
+  expect((await run("topics", "show", "none")).complaints.join()).toContain('no topic "none"');
+  expect((await run("topics", "show", "clicks~1")).code).not.toBe(exitCodes.done);
+});
+
+test.each(["click stats", "a~20b", "a/b", "..", "größe 🐈", "-x", "a\u001b[2Jb"])(
+  "the group %j is listed, reset and explained once, under its own name",
+  async (name) => {
+    await commit(name);
+    const topics = [{ topic: "clicks", lag: 180 }];
+    expect(await json("groups")).toEqual([
+      { name, state: "empty", memberCount: 0, lag: 180, topics },
+    ]);
+    expect((await run("groups")).printed).not.toContain("\u001b");
+    expect(await findings()).toEqual([
+      `reader-behind: Up to 180 records are waiting for the group ${JSON.stringify(name)}.`,
+    ]);
+    expect(await json("cursors", "--all")).toMatchObject(
+      partitions.map((log) => ({ log, group: name })),
+    );
+    await json("groups", "reset", `--name=${name}`, "--topic", "clicks", "--to", "latest");
+    expect(await offsetsOf(name)).toEqual([60, 60, 60]);
+    expect(await findings()).toEqual([]);
+  },
+);
+
+test("a reset goes to a time or to either end in one entry, and creates missing offsets", async () => {
+  await commit("g", ["clicks~1"], 7);
+  expect(await offsetsOf("g")).toEqual([null, 7, null]);
+  await cluster.advance(10_000);
+  const time = new Date(leader().replica.nowMs() - 5000).toISOString();
+  await fill(5);
+  const reset = async (to: string) => run("groups", "reset", "g", "--topic", "clicks", "--to", to);
+  const index = leader().replica.appliedIndex;
+  expect((await reset(time)).rows).toContainEqual(["1", "7", "60", "5"]);
+  expect(leader().replica.appliedIndex).toBe(index + 1);
+  expect(await offsetsOf("g")).toEqual([60, 60, 60]);
+  await reset("2999-01-01");
+  expect(await offsetsOf("g")).toEqual([65, 65, 65]);
+  await reset("1960-01-01");
+  await done(leader().topics.trim(leader().topics.logOf("clicks", 2) ?? 0, 20));
+  expect(await json("groups")).toMatchObject([{ lag: 175, deleted: 20 }]);
+  expect(await findings()).toEqual([
+    `unread-deleted: Retention has deleted 20 records that the group "g" hadn't reached.`,
+  ]);
+  await reset("earliest");
+  expect(await offsetsOf("g")).toEqual([0, 0, 20]);
+  const other = await run("groups", "reset", "typo", "--topic", "clicks", "--to", "-1h");
+  expect(other.printed).toContain('created offsets for "typo"');
+});
+
+test("a reset changes nothing while a reader has claimed one of the cursors", async () => {
+  await commit("g");
+  const claim = { type: "claim", log: "clicks~2", name: "g", holder: "me" } as const;
+  await done(leader().call("changeCursor", claim, anybody));
+  const { complaints } = await run("groups", "reset", "g", "--topic", "clicks", "--to", "latest");
+  expect(complaints.join()).toContain("claimed the group's cursor in clicks~2");
+  expect(await offsetsOf("g")).toEqual([0, 0, 0]);
+});
+
+test.each([
+  "groups reset g --topic clicks",
+  "groups reset g --to latest",
+  "groups reset g --topic clicks --to 5",
+  "groups show",
+  "groups show g --to latest",
+  "topics delete clicks",
+])("%s is wrong usage", async (line) => {
+  expect((await run(...line.split(" "))).code).toBe(exitCodes.usage);
+});
+
+test("a caller sees only its own topics and their groups, even through a relay", async () => {
+  await run("logs", "create", "shop");
+  await commit("both", [...partitions, "shop"]);
+  await commit("foreign");
+  const shop = { scope: new LogScope([{ shown: "The shop", logs: ["shop"] }]) };
+  const { call } = follower();
+  expect((await done(call("listTopics", {}, shop))).topics).toMatchObject([{ name: "shop" }]);
+  expect((await done(call("listGroups", {}, shop))).groups).toMatchObject([
+    { name: "both", lag: 0, topics: [{ topic: "shop" }] },
+  ]);
+  const both = await done(call("findGroup", { name: "both" }, shop));
+  expect(both.partitions).toMatchObject([{ log: "shop" }]);
+  await expect(done(call("findGroup", { name: "foreign" }, shop))).rejects.toMatchObject({
+    code: "unknown-cursor",
+  });
+});
+
+test("thousands of groups come in pages, each group once", async () => {
+  const names = Array.from({ length: 2100 }, (_, at) => `group ${at}`);
+  const { groups } = leader().cursors;
+  const offsets = [{ log: "clicks", offset: 0, note: "" }];
+  const terms = { canMoveAny: true, allow: () => 0 };
+  await done(Promise.all(names.map(async (name) => groups.commit(name, offsets, terms))));
+  const page = await done(follower().call("listGroups", {}, anybody));
+  expect(page.groups).toHaveLength(1000);
+  const listed: GroupSummary[] = [...page.groups];
+  for (let after = page.next; after !== null;) {
+    const more = await done(follower().call("listGroups", { after }, anybody));
+    listed.push(...more.groups);
+    after = more.next;
+  }
+  expect(listed.map(({ name }) => name)).toEqual(names.sort());
+  const topics = await done(follower().call("listTopics", { limit: 1 }, anybody));
+  expect(topics).toMatchObject({ topics: [{ name: "clicks" }], next: "clicks" });
+});
+
+test("without a Kafka port, stored members count until their sessions would end", async () => {
+  const member = {
+    ...{ group: "g", id: "m", instanceId: null, clientId: "c", clientHost: "h", protocols: [] },
+    ...{ sessionTimeoutMs: 60_000, rebalanceTimeoutMs: 1, topics: ["clicks"], isUnlimited: true },
+    assignment: "",
+  };
+  const row = { group: "g", generation: 1, isStable: true, protocolType: "consumer" };
+  const stored = { ...row, protocol: "range", leaderId: "m", memberIds: ["m"], members: [member] };
+  await done(leader().cursors.groups.members.save(stored, 0));
+  const reset = async () => run("groups", "reset", "g", "--topic", "clicks", "--to", "latest");
+  expect(await json("groups")).toMatchObject([{ state: "stable", memberCount: 1 }]);
+  expect((await reset()).complaints.join()).toMatch(/has members.*groups show to see/);
+  await cluster.advance(61_000);
+  expect((await reset()).code).toBe(exitCodes.done);
+  expect(leader().replica.state.groups.all()).toEqual([]);
+});
+
+test.each([
+  ["cursors --log clicks", "only partition 0 of the topic clicks, which has 3"],
+  ["cursors set c 0 --log clicks", "only partition 0"],
+  ["queues set q --log clicks", "the logs clicks~1 to clicks~2"],
+  ["schedules set s x --every 1h --log clicks", "only partition 0"],
+  ["logs", "proglog topics"],
+  ["logs set clicks --keys", "all 3 partitions"],
+  ["logs delete clicks", "all 3 partitions"],
+])("%s says which partitions it covers", async (line, note) => {
+  const { code, complaints } = await run(...line.split(" "));
+  expect({ code, complaints }).toEqual({ code: 0, complaints: [expect.stringContaining(note)] });
+});
+
+test("a queue on the first partition is named until every partition has it", async () => {
+  const partial = async () => (await findings()).filter((one) => one.startsWith("queue-on-"));
+  for (const log of partitions) {
+    await run("queues", "set", "q", "--log", log);
+    const count = log === "clicks~2" ? 0 : 1;
+    expect(await partial()).toEqual(Array(count).fill(expect.stringContaining("queue clicks/q")));
+    expect((await run("queues")).complaints).toHaveLength(count);
+  }
+});
+
+test.each(["loop", "table", "queue"])("a %s on the first partition warns once", async (kind) => {
+  const use = async (...names: string[]): Promise<string[]> => {
+    const warnings: string[] = [];
+    const client = cluster.client({ onWarning: (message) => warnings.push(message) });
+    for (const log of names.map((name) => client.log(name))) {
+      await log.produce("x");
+      if (kind === "loop") await log.consume({ limit: 1 }).next();
+      else if (kind === "table") await (await log.table()).close();
+      else await log.queue("q", { create: true }).status();
+    }
+    return warnings;
+  };
+  expect(await use("clicks", "clicks")).toEqual([expect.stringContaining("with 3 partitions")]);
+  expect(await use("clicks", "clicks~1", "default")).toEqual([]);
+});
