@@ -176,3 +176,12 @@ describe("large JSON", () => {
     expect(await jsonOf(await call(gateway, "/Data"))).toMatchObject({ messages });
   });
 });
+
+test("a string may not contain any unescaped control character", () => {
+  for (let code = 0; code < 0x20; code += 1)
+    expect(scanned(`"${String.fromCharCode(code)}"`)).toEqual({
+      kind: "syntax",
+      line: 1,
+      column: 2,
+    });
+});

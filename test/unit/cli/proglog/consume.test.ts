@@ -231,3 +231,13 @@ test("the wait for a cursor that another reader has isn't limited by --timeout",
   claim();
   expect(await ending).toEqual({ code: exitCodes.done, complaints: [], printed: "a\nb\nc\n" });
 });
+
+test("with a cursor, the wait for a slow reader isn't limited by --timeout", async () => {
+  const clock = new ManualClock();
+  const stdout = new Writable({
+    write: (_chunk, _encoding, done) => void clock.setTimer(20_000, done),
+  });
+  const ending = runOn(new Jobs(), ["--timeout", "10s"], { clock, stdout });
+  await clock.advance(100_000);
+  expect(await ending).toMatchObject({ code: exitCodes.done, complaints: [] });
+});

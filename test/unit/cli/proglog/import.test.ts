@@ -213,3 +213,9 @@ test.each([
   const records = encodeRecords([wholeContentOf({ value: Buffer.alloc(1), key: "k", ...details })]);
   expect(() => checkDetails(records)).toThrow(why);
 });
+
+test("a value that is nested too deeply is marked as unparsed only once", () => {
+  const value = Buffer.from("[".repeat(65) + "]".repeat(65));
+  const line = lineOf({ offset: 0, timestampMs: 0, value, json: true }, undefined);
+  expect(line.match(/"unparsed":true/g)).toHaveLength(1);
+});

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
 
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 import {
   compressAtOnce,
@@ -78,4 +78,14 @@ test("a thread that hangs is replaced, and its late answer is ignored", async ()
   await turns();
   for (const listener of listeners) listener({ bytes: new Uint8Array(3), sizes: [1, 1, 1] });
   expect(await next).toEqual(expected);
+});
+
+test("the thread keeps the process alive only while it works", async () => {
+  const { compress, first } = start();
+  await compress(blocks);
+  const calls: string[] = [];
+  for (const name of ["ref", "unref"] as const)
+    vi.spyOn(first(), name).mockImplementation(() => void calls.push(name));
+  await compress(blocks);
+  expect(calls).toEqual(["ref", "unref"]);
 });

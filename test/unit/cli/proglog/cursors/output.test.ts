@@ -12,11 +12,11 @@ import { surroundingsOf } from "../run-with.js";
 const values = Array.from({ length: 1000 }, (_, at) => String(at).padStart(63));
 
 /** @param trouble What happens at the third write. */
-async function consume(flags: string[], trouble?: "signal" | "EPIPE") {
+async function consume(flags: string[], trouble?: "signal" | "EPIPE", records = values) {
   const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
   onTestFinished(async () => cluster.close());
   const client = cluster.client();
-  await client.produceBatch(values);
+  await client.produceBatch(records);
   const writes: string[] = [];
   let stop = (_name: string): void => undefined;
   const asked = new Promise<string>((resolve) => (stop = resolve));
@@ -67,4 +67,17 @@ test("with a filter, the cursor doesn't skip the unprinted rest of a batch", asy
   const unprinted = values.filter((value) => value.includes("1"))[lines.length];
   expect(offset).toBeGreaterThan(Number(lines.at(-1)));
   expect(offset).toBeLessThanOrEqual(Number(unprinted));
+});
+
+test("--to leaves the cursor at that offset", async () => {
+  expect(await consume(["--to", "300"])).toMatchObject({
+    lines: values.slice(0, 300),
+    offset: 300,
+  });
+});
+
+test("a write has at most 256 records, however small they are", async () => {
+  const empty = values.map(() => "");
+  const { writes } = await consume([], undefined, empty);
+  expect(Math.max(...writes.map(({ length }) => length))).toBe(256);
 });
