@@ -40,7 +40,7 @@ export async function suitsUnversionedServer(
   return events === undefined || known?.hasEvents === true;
 }
 
-/** True if a gRPC server lacks the state that selects jobs by their error (wire/queues/queues.ts). */
+/** True if a gRPC server lacks the state that selects jobs by error (wire/queues/queues.ts). */
 export function lacksErrorState(error: unknown): boolean {
   return has(error, "invalid-request") && error.message.includes("state must be dead or");
 }

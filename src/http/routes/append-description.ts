@@ -1,4 +1,7 @@
-/** The OpenAPI description of POST /Data, and the permission that it needs. */
+/**
+ * The OpenAPI description of POST /Data, and the permission that it needs. The code that serves it
+ * is in append-routes.ts.
+ */
 import { integer, json, query, schema, text } from "../openapi/description.js";
 import { delayMs, jobRules, producerId, timeoutMs, writeConcern } from "../openapi/schemas.js";
 import { idempotencyKey } from "../request/append-producer.js";

@@ -1,4 +1,7 @@
-/** The steps that plain appends share with those of webhooks and log shippers. */
+/**
+ * The steps that plain appends (append-routes.ts) share with those of webhooks and log shippers
+ * (ingest-append.ts): parsing in order, checking, appending and answering.
+ */
 import { ProglogError } from "../../common/errors.js";
 import { isCommitted, waitsForReplication } from "../../service/api.js";
 import type { AppendAnswer, AppendRequest } from "../../service/api.js";

@@ -1,4 +1,7 @@
-/** POST /Data with `?body=`, for webhooks and log shippers (ADR-0114). */
+/**
+ * POST /Data with `?body=`, for webhooks and log shippers (ADR-0114). Such senders may follow no
+ * redirect and never retry, so the server relays their appends, and retries during an election.
+ */
 import { ProglogError } from "../../common/errors.js";
 import type { AppendRequest } from "../../service/api.js";
 import { waitFor } from "../../service/waiting.js";

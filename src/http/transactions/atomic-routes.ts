@@ -1,4 +1,7 @@
-/** POST /appends, which appends to several logs in one commit. */
+/**
+ * POST /appends, which appends to several logs in one commit. It counts towards the same limit on
+ * appends in flight as POST /Data.
+ */
 import type { Exchange } from "../exchange.js";
 import { atomicAppend, atomicReceipt } from "./atomic-schemas.js";
 import { json } from "../openapi/description.js";

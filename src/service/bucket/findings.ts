@@ -3,6 +3,8 @@
  * leader knows how far the backup has come, and which objects are missing.
  *
  * Invariant: without a bucket, the only findings are about local limits and offloaded records.
+ * Tested in `test/unit/service/explain-bucket.test.ts`: "without a bucket, nothing mentions one
+ * until a log gets a local limit".
  */
 import { lossAdvice } from "../../common/api/damage.js";
 import type { BucketStatus } from "../../common/api/cluster-status.js";

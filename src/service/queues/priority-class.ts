@@ -80,7 +80,7 @@ export class PriorityClass {
   readonly tenants: TenantQueues | undefined;
   /** This class has no open job below this position. */
   readonly floor: ScanPosition;
-  /** All open jobs of this class below this position have been added to `readyJobs` or `tenants`. */
+  /** All open jobs of this class below this position were added to `readyJobs` or `tenants`. */
   readonly next: ScanPosition;
   /** If `first` has found nothing: the lowest offset at which it may still find a job. */
   unknownFrom = 0;
@@ -287,7 +287,7 @@ export class PriorityClass {
    */
   #isAtBounds(goal: "first" | "ahead"): boolean {
     if (this.tenants === undefined || this.#mayReadAhead) return false;
-    // A tenant that waits for space in the table may need the due jobs beyond the bounds to free it.
+    // A tenant that waits for table space may need the due jobs beyond the bounds to free it.
     const waitsForRead = this.tenants.hasPostponed && this.#tasks.has(this.#names.tenants);
     return goal === "ahead" || this.tenants.limitedCount > 0 || waitsForRead;
   }

@@ -564,7 +564,7 @@ export class CommitLogs {
     return commitLog.readRaw(id.baseOffset, position, bytes, id.generation);
   }
 
-  /** Deletes the files that a durable checkpoint no longer needs. See `FileRemoval.removeUnneeded`. */
+  /** Deletes the files that a durable checkpoint no longer needs (file-removal.ts). */
   async removeTrimmed(checkpoint: Checkpoint): Promise<void> {
     await this.removal.removeUnneeded(checkpoint);
   }

@@ -220,12 +220,12 @@ export function findForbiddenImports(files: readonly SourceFile[]): string[] {
   return findings;
 }
 
-/** A feature has a folder of its name in each module that it touches. All other files are the core. */
+/** A feature has a folder of its name in each module that it touches. The rest is the core. */
 function featureOf(path: string): string | undefined {
   return /\/(queues|kafka|bucket|keys|cleaning|transactions|cursors)\//.exec(path)?.[1];
 }
 
-/** Returns a line such as `src/a.ts: keys queues` for each file of the core that imports features. */
+/** Returns a line such as `src/a.ts: keys queues` for each core file that imports features. */
 export function findFeatureImports(files: readonly SourceFile[]): string[] {
   const core = files.filter(({ path }) => featureOf(path) === undefined);
   return core.flatMap((file) => {

@@ -88,7 +88,7 @@ export const bucketMutants: readonly Mutant[] = [
     why: "a backup with a damaged object is reported as whole",
     family: "backup",
     file: "src/service/bucket/read-back.ts",
-    find: "await healing.judge(after, await this.#read(object));",
+    find: "await objectRepair.judge(after, await this.#read(object));",
     replace: "await this.#read(object);",
   },
 ];

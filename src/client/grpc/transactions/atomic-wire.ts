@@ -1,6 +1,6 @@
 /**
- * Encodes and sends the atomic appends of a client over gRPC. core/transactions/atomic/atomic-producer.ts
- * handles the retries.
+ * Encodes and sends the atomic appends of a client over gRPC.
+ * core/transactions/atomic/atomic-producer.ts handles the retries.
  */
 import { decodeFrom, encodeRecords } from "../../../common/record.js";
 import type { AtomicWire } from "../../core/transactions/atomic/atomic-producer.js";
