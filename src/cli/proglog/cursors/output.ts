@@ -11,7 +11,8 @@ import type { Output } from "../output.js";
 export const cursorBatchMax = 256;
 /**
  * A pipe takes a write of this size whole or not at all (Linux's PIPE_BUF). So even if the command
- * gives up on a slow reader, that reader has got exactly the committed records.
+ * gives up on a slow reader, that reader has got exactly the committed records. Only a larger
+ * record, which is written alone, can arrive in part.
  */
 const writeBytesMax = 4096;
 
