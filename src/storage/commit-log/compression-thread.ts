@@ -28,11 +28,13 @@ const program = `
     const all = blocks.map(({ size, options }) => {
       const plain = bytes.subarray(from, (from += size));
       const stored = brotliCompressSync(plain, options);
-      if (brotliDecompressSync(stored, { chunkSize: options.chunkSize }).equals(plain)) return stored;
+      const again = brotliDecompressSync(stored, { chunkSize: options.chunkSize });
+      if (again.equals(plain)) return stored;
       throw new Error("a compressed block gives other bytes back");
     });
     const joined = new Uint8Array(Buffer.concat(all));
-    parentPort.postMessage({ bytes: joined, sizes: all.map(({ length }) => length) }, [joined.buffer]);
+    const sizes = all.map(({ length }) => length);
+    parentPort.postMessage({ bytes: joined, sizes }, [joined.buffer]);
   });`;
 
 interface Answer {
