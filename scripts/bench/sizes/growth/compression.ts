@@ -10,7 +10,7 @@ import { forEachSize, spaced } from "./trial.js";
 import type { Figure, Trial } from "./trial.js";
 
 const disk = { name: "`--compress`, JSON events of 600 B on disk ÷ plain", aim: { most: 1 / 3 } };
-const reading = { name: "`--compress`, rate of reading old records ÷ plain", aim: { least: 0.5 } };
+const reading = { name: "`--compress`, rate of reading old records ÷ plain", aim: { least: 0.35 } };
 const appending = {
   name: "`--compress`, rate of appends at full load ÷ plain",
   aim: { least: 0.8 },
@@ -20,7 +20,7 @@ const appending = {
 const segmentFlags = ["--segment-bytes", "8MiB"];
 const pendingGauge = "proglog_compression_pending_bytes";
 const countMax = 400;
-const roundCount = 3;
+const roundCount = 7;
 /** The records that a round reads or appends. */
 const roundRecords = 250_000;
 

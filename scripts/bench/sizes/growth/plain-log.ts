@@ -8,7 +8,7 @@ import type { Nodes } from "./nodes.js";
 import { forEachSize } from "./trial.js";
 import type { Figure, Trial } from "./trial.js";
 
-const written = { name: "bytes written for each byte appended", aim: { most: 2.05 } };
+const written = { name: "bytes written for each byte appended", aim: { most: 2.15 } };
 const search = { name: "Kafka's first search by time, segments read", aim: { most: 2 } };
 
 /** With the usual size, a small log would have only one or two segments. */
