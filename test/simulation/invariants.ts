@@ -26,6 +26,7 @@ interface Seen {
   startOffset: number;
   lastIndex: number;
   configurationIndex: number;
+  voters: StatusOf["configuration"]["voters"];
   wasLeader: boolean;
   leaderTerm: number;
 }
@@ -88,7 +89,7 @@ export class Invariants {
     if (seen?.life !== life) {
       const applied = { appliedIndex: replica.appliedIndex, endOffset: 0, startOffset: 0 };
       const role = { wasLeader: false, leaderTerm: 0, lastIndex: 0, configurationIndex: 0 };
-      seen = { life, term: 0, commitIndex: replica.appliedIndex, ...applied, ...role };
+      seen = { life, term: 0, commitIndex: replica.appliedIndex, voters: [], ...applied, ...role };
       this.#seen.set(node, seen);
       this.#checkStart(node, replica.status());
     }
@@ -108,7 +109,7 @@ export class Invariants {
       );
     }
     if (role === "leader") this.#checkLeader(node, seen, status);
-    if (commitIndex > seen.commitIndex) this.#noteCommitted(node, seen.commitIndex, commitIndex);
+    if (commitIndex > seen.commitIndex) this.#noteCommitted(node, seen, commitIndex);
     if (replica.appliedIndex !== seen.appliedIndex) this.#checkApplied(node, seen);
     this.#checkStartOffset(node, seen);
     seen.term = term;
@@ -116,6 +117,7 @@ export class Invariants {
     seen.appliedIndex = replica.appliedIndex;
     seen.lastIndex = lastIndex;
     seen.configurationIndex = status.configurationIndex;
+    seen.voters = status.configuration.voters;
     seen.wasLeader = role === "leader";
     seen.leaderTerm = role === "leader" ? term : 0;
     // A single append may exceed the limit, and pipelines gather thousands of records into one.
@@ -201,8 +203,9 @@ export class Invariants {
     }
   }
 
-  #noteCommitted(node: SimulatedNode, from: number, to: number): void {
+  #noteCommitted(node: SimulatedNode, seen: Seen, to: number): void {
     const replica = node.life?.core.replica;
+    const from = seen.commitIndex;
     for (let index = from + 1; index <= to; index += 1) {
       const term = replica?.termAt(index);
       const known = this.#committed[index];
@@ -218,27 +221,35 @@ export class Invariants {
     // change.
     const isFirst = replica.termAt(from) !== replica.term;
     const isChange = replica.status().configurationIndex > from;
-    if (isFirst || isChange || this.#random.chance(durableCheckRate)) this.#checkQuorum(node, to);
+    if (isFirst || isChange || this.#random.chance(durableCheckRate))
+      this.#checkQuorum(node, seen, to);
   }
 
   /**
    * An entry that a leader considers committed must be durable on a quorum of its voters, and it
    * must be impossible to lose it.
    */
-  #checkQuorum(node: SimulatedNode, index: number): void {
+  #checkQuorum(node: SimulatedNode, seen: Seen, index: number): void {
     const status = node.life?.core.replica.status();
     if (status === undefined) return;
     const { voters } = status.configuration;
     const term = node.life?.core.replica.termAt(index);
-    const holders = voters.filter((voter) => {
+    const isHolder = (voter: { readonly id: NodeId }): boolean => {
       const holder = this.#world.nodes.find((other) => other.life?.self.id === voter.id);
       // A node that isn't running can't be found by its id, so it counts as a holder.
       if (holder === undefined || this.#world.isSpoiled(holder)) return true;
       const image = durableImage(holder.disk);
       return image.checkpointIndex >= index || image.terms.get(index) === term;
-    });
-    if (2 * holders.length <= voters.length) {
-      const on = holders.map((voter) => voter.name).join(", ");
+    };
+    const hasQuorum = (all: typeof voters): boolean => 2 * all.filter(isHolder).length > all.length;
+    // Within one step, a leader may commit an entry, and then append a change of the voters. That
+    // commit needed a quorum of the earlier voters.
+    const hasJustChanged = status.configurationIndex > Math.max(index, seen.lastIndex);
+    if (!hasQuorum(voters) && !(hasJustChanged && hasQuorum(seen.voters))) {
+      const on = voters
+        .filter(isHolder)
+        .map((voter) => voter.name)
+        .join(", ");
       this.#broken(
         "I7",
         node,
