@@ -110,6 +110,8 @@ export class HttpConsumer {
   #hasHoles = false;
   /** True if the next stream goes to a server of an older release, which refuses `purgeCount`. */
   #isOlder = false;
+  /** True during a first stream that finds the log's start by itself, which saves a request. */
+  #skipsLookup = false;
 
   constructor(parts: HttpConsumerParts, range: Range) {
     this.#parts = parts;
@@ -120,6 +122,18 @@ export class HttpConsumer {
 
   /** Yields the records. @throws ProglogError that a retry can't fix; the signal's reason. */
   async *groups(loop: CursorLoop | undefined): Groups {
+    const { from, match = {}, follow, bookmark } = this.#range;
+    this.#skipsLookup = from === "earliest" && "key" in match && !follow && bookmark === undefined;
+    if (this.#skipsLookup) this.#startMax = Infinity;
+    else await this.#lookUpStart();
+    try {
+      yield* this.#fromNext(loop);
+    } finally {
+      this.#range.limit.stop();
+    }
+  }
+
+  async #lookUpStart(): Promise<void> {
     const { from, consistency, match } = this.#range;
     // A page at the start would bring the log's oldest record, which the filter may not want.
     const isFiltered = from === "earliest" && match !== undefined;
@@ -134,11 +148,6 @@ export class HttpConsumer {
     this.#start = this.#next = start;
     this.#resumption.bookmark.begin(start);
     this.#startMax = startMaxOf(this.#range, end);
-    try {
-      yield* this.#fromNext(loop);
-    } finally {
-      this.#range.limit.stop();
-    }
   }
 
   /** Consumers must learn of a hole before the next record, because they may end in the hole. */
@@ -166,7 +175,7 @@ export class HttpConsumer {
   }
 
   async *#fromNext(loop: CursorLoop | undefined): Groups {
-    const { servers, clock, random } = this.#parts;
+    const { servers } = this.#parts;
     const { signal, limit, purgeCount } = this.#range;
     let better: string | undefined;
     const failed = new Set<string>();
@@ -208,9 +217,23 @@ export class HttpConsumer {
       }
       if (this.#failures === 0) failed.clear();
       servers.failed(stream.server, failed);
-      this.#failures += 1;
-      await sleep(clock, backoffMs(random, this.#failures, backoff), signal);
+      await this.#prepareRetry();
     }
+  }
+
+  /**
+   * Waits before the next stream. A skipped lookup is made first, because later streams are local,
+   * and a node without a leader may still have a key's erased records.
+   */
+  async #prepareRetry(): Promise<void> {
+    const { clock, random } = this.#parts;
+    if (this.#skipsLookup && this.#next === 0) {
+      this.#skipsLookup = false;
+      this.#range.limit.stop();
+      return this.#lookUpStart();
+    }
+    this.#failures += 1;
+    await sleep(clock, backoffMs(random, this.#failures, backoff), this.#range.signal);
   }
 
   /** Yields the records of one stream. @returns A server at which to continue, if one has more. */
@@ -300,7 +323,8 @@ export class HttpConsumer {
   #open(server: string, consistency: Consistency, onStarted: () => void): HttpStream {
     const { servers, log, clock } = this.#parts;
     const { signal, follow, purgeCount } = this.#range;
-    const from = this.#resumption.open(this.#next, this.#markReader(server, signal));
+    const offset = this.#resumption.open(this.#next, this.#markReader(server, signal));
+    const from = this.#skipsLookup && offset === 0 ? "earliest" : offset;
     const terms = `follow=${String(follow)}&consistency=${consistency}`;
     const guard = purgeCount === undefined || this.#isOlder ? "" : `&purgeCount=${purgeCount}`;
     const path = dataPath(log, `from=${from}&${terms}${guard}${this.#keyQuery}`);

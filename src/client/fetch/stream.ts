@@ -71,9 +71,7 @@ export class HttpStream {
       const headers = { accept, ...traceHeaders(servers.traceparent()) };
       const { cluster, liveness } = servers;
       if (!cluster.maySend(server)) await cluster.choice.confirm({ signal }, server);
-      // A load balancer may give this stream to the node that the reader has just left.
-      if (liveness.isBalanced(server))
-        unwatch = liveness.watch({ server, kind: "stream", patienceMs: overdueMs }, giveUp);
+      unwatch = liveness.watch({ server, kind: "stream", patienceMs: overdueMs }, giveUp);
       const response = await cluster.send(server, { path, init: { headers, signal } });
       // An empty page from a proxy would otherwise look like the end of the log.
       const type = response.headers.get("content-type") ?? "";

@@ -390,12 +390,10 @@ test.each([
 test("the read of a key starts again if retention overtakes it", async () => {
   const { client, next } = manualHttp();
   const read = watch(client.stream("k").read());
-  await (await next()).answer({ messages: [shown(0)], next: 1, endOffset: 9 });
   const broken = await (await next()).stream();
   await broken.write(linesOf(0));
   await broken.breakOff();
   await (await next(100)).refuse("offset-trimmed", { startOffset: 5 });
-  await (await next()).answer({ messages: [shown(5)], next: 6, endOffset: 9 });
   const whole = await (await next()).stream();
   await whole.write(linesOf(7));
   await whole.end();

@@ -44,6 +44,15 @@ test("an append leaves a server that hangs, keeps its sequence, and doesn't come
   expect(append.value).toMatchObject({ offset: 7 });
 });
 
+test("the read of a key leaves a server that hangs within a second", async () => {
+  const { client, next, pass } = start();
+  watch(client.stream("k").read());
+  const first = await next();
+  await pass(1000, { b: 1, c: 1 });
+  expect(first.init.signal?.aborted).toBe(true);
+  expect((await next()).line).toBe("b GET /Data");
+});
+
 test("a server that is alive but lets requests time out comes last, until it serves one", async () => {
   const { client, next, pass } = start();
   const answer = { offset: 0, value: "", timestamp };

@@ -18,13 +18,31 @@ import {
   watchLoop,
 } from "./manual-http.js";
 
+test("the read of a key takes one request, wherever the log starts", async () => {
+  const { client, next, requests } = manualHttp();
+  const read = watch(client.stream("k").read());
+  const stream = await (await next()).stream();
+  await stream.write(linesOf(70, 90));
+  await stream.end();
+  expect(read.value).toMatchObject({ records: { length: 2 }, lastOffset: 90 });
+  expect(requests).toMatchObject([{ query: { from: "earliest", consistency: "linearizable" } }]);
+});
+
+test("if that request fails, the read needs a leader before it takes any records", async () => {
+  const { client, next } = manualHttp();
+  watch(client.stream("k").read());
+  await (await next()).refuse("cannot-confirm");
+  const lookup = await next();
+  expect(lookup.query).toMatchObject({ from: "latest", consistency: "linearizable" });
+  await lookup.answer({ messages: [], next: 9, startOffset: 5, endOffset: 9 });
+  expect((await next()).query).toMatchObject({ from: "5", consistency: "linearizable" });
+});
+
 test("a loop gives the same records whatever size the parts of an answer have", async () => {
   const bytes = new TextEncoder().encode(`\n${linesOf(0)}\r\n${linesOf(1, 2)} `);
   for (const size of [1, 2, 7, 50, 100, bytes.length]) {
     const { client, next } = manualHttp();
     const read = watch(client.stream("k").read());
-    // The consumer first asks where the log starts.
-    await (await next()).answer({ messages: [], next: 0 });
     const stream = await (await next()).stream();
     for (let at = 0; at < bytes.length; at += size)
       void stream.write(bytes.subarray(at, at + size));
