@@ -26,7 +26,7 @@ export function redisVersion(): string | undefined {
 /** proglog's nodes are compiled while they run, so they need more rounds to warm up than Redis. */
 const warmUpRounds = 10;
 const jobsPerRound = 20_000;
-/** One worker reaches 3 to 4 times BullMQ's rate, depending on the host. The rest is for noise. */
+/** One worker reaches 3 to 5 times BullMQ's rate, depending on the host. The rest is for noise. */
 const ratioMin = 2;
 
 /** Runs Redis on a free port of 127.0.0.1, with its files in the directory. */
