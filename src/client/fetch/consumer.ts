@@ -38,6 +38,7 @@ import { dataPath } from "./bindings.js";
 import { asError, silent } from "./errors.js";
 import { fingerprintOf, linesFrom, runsOf } from "./lines.js";
 import type { Lines } from "./lines.js";
+import { overdueMs } from "./liveness-probe.js";
 import { HttpCursorRecord, pageStartOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 import { kindOf } from "./request-limit.js";
@@ -288,8 +289,10 @@ export class HttpConsumer {
    */
   get #patienceMs(): number {
     const { follow } = this.#range;
-    // A consumer with a timeout must have time left for other servers.
-    const baseMs = follow ? quietMs : Math.min(quietMs, this.#openMs / 4);
+    // A consumer with a timeout must have time left for other servers. But a busy server needs most
+    // of a short timeout, and each abandoned stream adds to its load.
+    const shareMs = Math.max(this.#openMs / 4, Math.min(overdueMs, this.#openMs * 0.75));
+    const baseMs = follow ? quietMs : Math.min(quietMs, shareMs);
     return baseMs * 2 ** Math.min(follow ? this.#left : this.#failures, 5);
   }
 

@@ -53,6 +53,16 @@ test("the read of a key leaves a server that hangs within a second", async () =>
   expect((await next()).line).toBe("b GET /Data");
 });
 
+test("the read of a key gives a server most of a short timeout, and then tries another", async () => {
+  const { client, clock, next } = start();
+  watch(client.stream("k").read({ timeoutMs: 400 }));
+  const first = await next();
+  await clock.advance(290);
+  expect(first.init.signal?.aborted).toBe(false);
+  await clock.advance(20);
+  expect((await next()).line).toBe("b GET /Data");
+});
+
 test("a server that is alive but lets requests time out comes last, until it serves one", async () => {
   const { client, next, pass } = start();
   const answer = { offset: 0, value: "", timestamp };
