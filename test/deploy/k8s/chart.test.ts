@@ -223,8 +223,8 @@ describe.each(Object.keys(valueSets))("rendered with %s", (name) => {
       expect(metadata.labels).toMatchObject({
         "app.kubernetes.io/instance": "log",
         "app.kubernetes.io/managed-by": "Helm",
-        "app.kubernetes.io/version": "0.10.0",
-        "helm.sh/chart": "proglog-0.10.0",
+        "app.kubernetes.io/version": "0.11.0",
+        "helm.sh/chart": "proglog-0.11.0",
       });
     }
   });

@@ -54,7 +54,7 @@ describe.each([
     const claims = await namespace.list("persistentvolumeclaims");
     await namespace.upgrade({ "monitoring.dashboard.enabled": true });
     await namespace.untilRolledOut();
-    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.10.0"));
+    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.11.0"));
     expect(await namespace.list("persistentvolumeclaims")).toEqual(claims);
     expect(await namespace.list("networkpolicies")).toHaveLength(2);
     const { metadata } = await namespace.get(`configmaps/${setName}-dashboard`);
@@ -82,7 +82,7 @@ describe("while a pod is down", () => {
     await until("the first pod to be back", async () =>
       (await namespace.statefulSet()).status.availableReplicas === 3 ? true : undefined,
     );
-    expect(await imagesOf(release)).toEqual(["proglog:next", "proglog:0.10.0", "proglog:0.10.0"]);
+    expect(await imagesOf(release)).toEqual(["proglog:next", "proglog:0.11.0", "proglog:0.11.0"]);
     await namespace.upgrade(resume);
     await namespace.untilRolledOut();
     expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));
