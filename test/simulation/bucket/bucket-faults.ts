@@ -77,7 +77,9 @@ export class BucketFaults {
     if (operation === "get" && this.#isNewRewrite(keys.join())) {
       return { delayMs: random.between(0.3, 0.6) * (world.plan.limits.bucket?.requestMs ?? 0) };
     }
-    const verdict = this.#isOver() ? "ok" : this.#verdictFor(caller);
+    const drawn = this.#isOver() ? "ok" : this.#verdictFor(caller);
+    // A copy times out after over four minutes, which is longer than a healed cluster may take.
+    const verdict = drawn === "hang" && operation === "copy" ? { delayMs: 30_000 } : drawn;
     const what = `${operation} ${keys.map((key) => key.replace(/^.*?\//, "")).join(" ")}`;
     if (verdict !== "ok") world.inject("bucket", caller, `${what}: ${JSON.stringify(verdict)}`);
     else if (operation !== "get") world.note(caller, "bucket", what);
