@@ -60,6 +60,8 @@ export class Backlog {
   /** The current choice of a job waits only for records below `endOffset`. */
   #choice = { endOffset: 0, untilMs: -Infinity, isOpen: false };
   #leaseCount = 0;
+  /** See `prefer`. */
+  #preferred: KeyedJob | undefined;
 
   constructor(parts: BacklogParts) {
     const { queue, replica, isHeld } = parts;
@@ -88,6 +90,7 @@ export class Backlog {
   #closeClasses(): void {
     this.#scanner?.close();
     this.#searching.clear();
+    this.#preferred = undefined;
     for (const priorityClass of this.#classes) priorityClass.close();
   }
 
@@ -243,6 +246,7 @@ export class Backlog {
   /** Call this when the table has changed a job. @param lease Its lease, if it has one. */
   jobChanged(offset: number, lease?: Lease): void {
     const job = this.#parts.queue.jobs.parked(offset);
+    if (offset === this.#preferred?.offset) this.#preferred = undefined;
     const held = job && lease && this.#heldJob(lease);
     for (const priorityClass of this.#classes)
       priorityClass.jobChanged(offset, job && priorityClass.has(job) ? job : undefined, held);
@@ -331,6 +335,26 @@ export class Backlog {
     };
   }
 
+  /** Like `keep`. If tenants have limits, the tenant's other jobs can't use them up meanwhile. */
+  setAside({ offset, tenant }: KeyedJob): () => void {
+    const free = this.keep([offset]);
+    const release = tenant === undefined ? undefined : this.#loads?.reserve(tenant);
+    return () => {
+      release?.();
+      free();
+    };
+  }
+
+  /** Makes a job that was set aside the first again, whichever tenant or priority is next now. */
+  prefer(job: KeyedJob): void {
+    this.#preferred = job;
+  }
+
+  #mayStart(job: KeyedJob): boolean {
+    if (job.tenant !== undefined && this.#loads?.mayStart(job.tenant) === false) return false;
+    return this.#classes.some((one) => one.level === job.level && one.readyJobs.mayStart(job));
+  }
+
   /** Parks the delayed jobs up to the log's present end, so that they can be counted and listed. */
   async scan(): Promise<void> {
     await this.#whenLoaded();
@@ -353,6 +377,7 @@ export class Backlog {
     if (this.#loading !== undefined) return undefined;
     if (this.#loads && (!this.#loads.checkKnown() || this.#freeFrom !== undefined))
       return undefined;
+    if (this.#preferred !== undefined && this.#mayStart(this.#preferred)) return this.#preferred;
     return this.#classes.length === 1 ? this.#classes[0]?.first : this.#choose();
   }
 

@@ -353,7 +353,7 @@ export class Dispatcher {
       if (!this.#crashes.mustRunAlone(job.offset, attempts + 1)) return job;
       asking ??= this.#waiting.asking();
       if (asking.some((worker) => this.isolation.mayStartAlone(worker))) return job;
-      this.isolation.setAside(job.offset, asking);
+      this.isolation.setAside(job, asking);
     }
     return undefined;
   }

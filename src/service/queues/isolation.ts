@@ -12,6 +12,7 @@ import type { Queue } from "../../state-machine/queues/table.js";
 import type { Backlog } from "./backlog.js";
 import type { Lease, Worker } from "./leases.js";
 import type { Processes, Reservation } from "./processes.js";
+import type { KeyedJob } from "./ready-jobs.js";
 
 /** A process that is reserved for the job at `offset`, and gets no other jobs. */
 export interface HeldProcess {
@@ -25,7 +26,7 @@ export interface HeldProcess {
 export interface IsolationParts {
   readonly clock: Clock;
   readonly queue: Queue;
-  readonly backlog: Pick<Backlog, "keep">;
+  readonly backlog: Pick<Backlog, "setAside" | "prefer">;
   readonly processes: Processes;
 }
 
@@ -39,8 +40,8 @@ const reservationMs = 1000;
 export class Isolation {
   readonly #parts: IsolationParts;
   readonly #processes: Processes;
-  /** By offset: the function that puts the job back. */
-  readonly #aside = new Map<number, () => void>();
+  /** By offset: the job, and the function that puts it back. */
+  readonly #aside = new Map<number, { readonly job: KeyedJob; readonly free: () => void }>();
   readonly #running = new Map<Lease, Reservation>();
   /** The process that is being drained for this queue. */
   #next: Reservation | undefined;
@@ -99,13 +100,13 @@ export class Isolation {
   }
 
   /** Sets aside a job that none of these workers can run alone, so that later jobs can start. */
-  setAside(offset: number, asking: readonly Worker[]): void {
-    this.#aside.set(offset, this.#parts.backlog.keep([offset]));
+  setAside(job: KeyedJob, asking: readonly Worker[]): void {
+    this.#aside.set(job.offset, { job, free: this.#parts.backlog.setAside(job) });
     this.#reserveProcess(asking);
   }
 
   putBack(offset: number): void {
-    this.#aside.get(offset)?.();
+    this.#aside.get(offset)?.free();
     this.#aside.delete(offset);
   }
 
@@ -116,10 +117,13 @@ export class Isolation {
 
   /** Puts a job back if one of these workers can now run it alone. */
   review(asking: readonly Worker[]): void {
-    const [offset] = this.#aside.keys();
-    if (offset === undefined) return;
+    const [first] = this.#aside.values();
+    if (first === undefined) return;
     this.#reserveProcess(asking);
-    if (asking.some((worker) => this.mayStartAlone(worker))) this.putBack(offset);
+    if (!asking.some((worker) => this.mayStartAlone(worker))) return;
+    this.putBack(first.job.offset);
+    // If it had to wait for another turn, the drained process would be busy again by then.
+    this.#parts.backlog.prefer(first.job);
   }
 
   began(lease: Lease, isAlone: boolean): void {

@@ -240,16 +240,23 @@ export class ReadyJobs {
   /** Like `first`, for any heap of ready jobs. It drops those at the top that can't start. */
   firstIn(ready: Heap<KeyedJob>): KeyedJob | undefined {
     for (let job = ready.peek(); job !== undefined; job = ready.peek()) {
-      const hasKeyQueue = this.#needsKeyQueue(job.key);
-      const isNext = hasKeyQueue
-        ? this.#nextOf(job.key, this.#keyQueues.get(job.key)) === job.offset
-        : this.#isDue(job.offset);
+      const isNext = this.#isNext(job);
       if (isNext && this.#parts.isFree(job)) return job;
       ready.pop();
       if (isNext) this.#unfree.set(job.offset, job);
-      else if (hasKeyQueue) this.#advance(job.key);
+      else if (this.#needsKeyQueue(job.key)) this.#advance(job.key);
     }
     return undefined;
+  }
+
+  /** True if a job that was ready once may still start. */
+  mayStart(job: KeyedJob): boolean {
+    return this.#isNext(job) && this.#parts.isFree(job);
+  }
+
+  #isNext({ offset, key }: KeyedJob): boolean {
+    if (!this.#needsKeyQueue(key)) return this.#isDue(offset);
+    return this.#nextOf(key, this.#keyQueues.get(key)) === offset;
   }
 
   #isDue(offset: number): boolean {

@@ -51,6 +51,8 @@ export class TenantLoads {
     ({ atMs }) => atMs,
     (start) => this.#resting.get(start.tenant) === start,
   );
+  /** See `reserve`. */
+  readonly #reservedCounts = new Map<TenantId, number>();
   #inheritedMs: number;
   #timer: Timer | undefined;
   #isClosed = false;
@@ -86,7 +88,22 @@ export class TenantLoads {
 
   /** False while a tenant is at one of its limits. */
   mayStart(tenant: TenantId): boolean {
-    return this.runningCount(tenant) < this.#activeMax && !this.#resting.has(tenant);
+    const reservedCount = this.#reservedCounts.get(tenant) ?? 0;
+    if (reservedCount > 0 && this.#intervalMs > 0) return false;
+    const count = this.runningCount(tenant) + reservedCount;
+    return count < this.#activeMax && !this.#resting.has(tenant);
+  }
+
+  /** Keeps one start within a tenant's limits free, until the returned function is called. */
+  reserve(tenant: TenantId): () => void {
+    const change = (by: 1 | -1): void => {
+      const count = (this.#reservedCounts.get(tenant) ?? 0) + by;
+      if (count > 0) this.#reservedCounts.set(tenant, count);
+      else this.#reservedCounts.delete(tenant);
+      this.#parts.onLoad(tenant, false);
+    };
+    change(1);
+    return () => change(-1);
   }
 
   /** False while any start might break a limit. If records have to be read first, starts that. */

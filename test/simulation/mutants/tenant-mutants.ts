@@ -7,8 +7,8 @@ export const tenantMutants: readonly Mutant[] = [
     rule: "R-L21",
     why: "a tenant exceeds tenantActiveMax",
     file: "src/service/queues/tenant-loads.ts",
-    find: "this.runningCount(tenant) < this.#activeMax",
-    replace: "this.runningCount(tenant) <= this.#activeMax",
+    find: "count < this.#activeMax",
+    replace: "count <= this.#activeMax",
   },
   {
     name: "tenants-forget-adopted-leases",

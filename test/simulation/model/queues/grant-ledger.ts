@@ -102,7 +102,7 @@ export class GrantLedger {
     return this.#waits.some((wait) => wait.process === process && wait.endedAt >= since);
   }
 
-  #noteGrant({ queue, holders, backlog, parts }: Dispatcher, lease: Lease): void {
+  #noteGrant({ queue, holders, backlog, isolation, parts }: Dispatcher, lease: Lease): void {
     const { text, offset, term, attempt, worker } = lease;
     const mustBeAlone =
       parts.replica.formats.applied >= formatFor.notedJobs &&
@@ -111,7 +111,9 @@ export class GrantLedger {
     const beside = [...holders.leases.values()].filter(
       (one) => one !== lease && one.worker.process === worker.process,
     );
-    const isExcused = backlog.isCrowded || backlog.isStalled || backlog.isSearching;
+    // A suspect had its turn before a process was drained, and its limited tenant waits with it.
+    const isOutOfTurn = mustBeAlone || (isolation.isWaiting && backlog.limitsTenants);
+    const isExcused = isOutOfTurn || backlog.isCrowded || backlog.isStalled || backlog.isSearching;
     const { priorities, tenantSeparator } = queue.settings;
     const hasRanks = priorities === true || typeof tenantSeparator === "string";
     const isRanked = hasRanks && holders.areKnown && !isExcused;

@@ -194,3 +194,46 @@ test("a job stays alone when another queue gives up on a last attempt in its pro
   await world.done(0);
   expect(await world.take("b@a")).toEqual(["1/1"]);
 });
+
+/** Job 0 of tenant "a" must run alone. It's set aside, because worker "a" runs job 1. */
+async function startWithSuspectAside(settings: object): Promise<World> {
+  const world = await start({ ...quick, attempts: 2, ...settings });
+  await world.add("a/suspect");
+  expect(await world.take("x")).toEqual(["0/1"]);
+  await world.set({ leaseMs: 600_000 });
+  await world.add("b/running");
+  expect(await world.take()).toEqual(["1/1"]);
+  await world.cluster.advance(6000);
+  expect(await world.take()).toEqual([]);
+  return world;
+}
+
+test.each([{ tenantSeparator: "/" }, { priorities: true }])(
+  "a suspect gets the process that was drained for it, before newer jobs: %j",
+  async (settings) => {
+    const world = await startWithSuspectAside(settings);
+    await world.add(["c/new", { "proglog-priority": "high" }]);
+    expect(await world.take()).toEqual([]);
+    await world.done(1);
+    expect(await world.take()).toEqual(["0/2"]);
+    await world.done(0);
+    expect(await world.take()).toEqual(["2/1"]);
+  },
+);
+
+test.each([{ tenantActiveMax: 1 }, { tenantIntervalMs: 5000 }])(
+  "a suspect that waits for a process keeps its place within %j",
+  async (limit) => {
+    const world = await startWithSuspectAside({ tenantSeparator: "/", ...limit });
+    const beside = { ...named, name: "beside" };
+    await world.run(world.queues().put({ ...beside, settings: {} }));
+    await world.add("a/later", "c/other");
+    // This keeps the second process from running the suspect.
+    expect((await world.takeAll("b", { ...beside, max: 1 })).jobs).toHaveLength(1);
+    expect(await world.take("b")).toEqual(["3/1"]);
+    await world.done(1);
+    expect(await world.take()).toEqual(["0/2"]);
+    await world.done(0);
+    expect(await world.take("a", { waitMs: 6000 })).toEqual(["2/1"]);
+  },
+);
