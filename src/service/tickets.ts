@@ -46,8 +46,9 @@ interface ChangeQueue {
 
 /** What a leader knows about the tickets of one term. */
 interface TermTickets {
+  readonly term: number;
   /** The start of each ticket. A restored cluster has another id, so its tickets differ too. */
-  readonly prefix: string;
+  prefix: string;
   /** The number of the last ticket. */
   issued: number;
   /** The highest ticket that a forgotten subject had. */
@@ -159,9 +160,18 @@ export class Tickets {
     const { clusterId } = this.#replica.state;
     if (!isLeader) throw noLeaderError(this.#replica);
     const prefix = `${clusterId}.${term}.`;
-    if (this.#termTickets?.prefix !== prefix) {
-      this.#termTickets = { prefix, issued: 0, floor: 0, lines: new Map(), answers: new Map() };
+    if (this.#termTickets?.term !== term) {
+      this.#termTickets = {
+        term,
+        prefix,
+        issued: 0,
+        floor: 0,
+        lines: new Map(),
+        answers: new Map(),
+      };
     }
+    // A leader without a checkpoint learns its cluster's id only when it applies the first entry.
+    this.#termTickets.prefix = prefix;
     return this.#termTickets;
   }
 }

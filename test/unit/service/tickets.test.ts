@@ -64,6 +64,21 @@ test("a change waits for a different one of its subject, but not for an equal on
   expect(second.run).toHaveBeenCalledOnce();
 });
 
+test("changes keep their order while a restarted leader learns its cluster's id", async () => {
+  const { state, change } = leader();
+  const [first, second] = [slow(), slow()];
+  state.state.clusterId = "";
+  void change("promoteMember", { id: "a" }, first.run);
+  await turns();
+  state.state.clusterId = "c";
+  void change("demoteMember", { id: "a" }, second.run);
+  await turns();
+  expect(second.run).not.toHaveBeenCalled();
+  first.end();
+  await turns();
+  expect(second.run).toHaveBeenCalledOnce();
+});
+
 test("a change that waits doesn't go on in a later term", async () => {
   const { state, replica, change } = leader();
   const [first, second] = [slow(), slow()];
