@@ -119,7 +119,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     return this.#refusal;
   }
 
-  /** The refusal, if the last vote was a tie, or has shown two leaders after a recovery. */
+  /** The refusal, if the last vote was a tie, or has shown that a replaced cluster leads. */
   get tie(): ProglogError | undefined {
     return this.#last?.answers.length === 0 ? undefined : this.#refusal;
   }

@@ -83,9 +83,10 @@ export function verdictOf(
   if (first === own && lead > 0) return { winner: own.id, lead };
   const isReplaced = own !== undefined && !candidates.includes(own);
   for (const former of candidates) {
-    const successor = successorsOf(former).find(({ hasLeader }) => hasLeader);
+    // A successor without a leader counts too. It may be electing one, or its node has just joined.
+    const [successor] = successorsOf(former);
     if (successor !== undefined)
-      return { refusal: twoLeadersError({ former, successor }), lead, isReplaced };
+      return { refusal: splitBrainError({ former, successor }), lead, isReplaced };
   }
   return {
     ...(lead > 0 ? { winner: first.id } : { refusal: tieError(candidates) }),
@@ -116,11 +117,12 @@ function tieError(candidates: readonly ClusterVotes[]): ProglogError {
   return new ProglogError("unavailable", `${what}: ${clusters}. Stop the nodes of the wrong one.`);
 }
 
-function twoLeadersError({
+function splitBrainError({
   former,
   successor,
 }: Record<"former" | "successor", ClusterVotes>): ProglogError {
   const what = `Cluster ${successor.text} was recovered from cluster ${former.text}`;
-  const detail = `${what}, but both have a leader. Stop the nodes of the wrong one.`;
+  const why = successor.hasLeader ? "but both have a leader" : "which still has a leader";
+  const detail = `${what}, ${why}. Stop the nodes of the wrong one.`;
   return new ProglogError("unavailable", detail);
 }
