@@ -167,8 +167,9 @@ class Load {
     await users.produceBatch(Array.from({ length: 100 }, (_, at) => ({ key: `${at}`, value: "" })));
     await users.produce("x", { key: "admin", ifUnchanged: { admin: null } });
     if (this.kind !== "due jobs") return;
-    // A worker waits a fifth of its lease for a node that is cut off from the leader.
-    const queue = this.#client.log("jobs", { create: {} }).queue("q", { leaseMs: 10_000 });
+    // A worker waits a fifth of its lease for a node that is cut off from the leader, and twice as
+    // long for a second one. Both waits must fit into the promised time.
+    const queue = this.#client.log("jobs", { create: {} }).queue("q", { leaseMs: 5000 });
     const count = (2 * settlingMs + 2 * promisedMs) / intervalMs;
     const delays = Array.from({ length: count }, (_, at) => at * intervalMs);
     await Promise.all(delays.map(async (delayMs) => queue.add("x", { delayMs })));
