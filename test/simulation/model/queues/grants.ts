@@ -68,7 +68,9 @@ function wasReplaced(queue: TrueQueue, { offset, at }: Grant): boolean {
   const { log, settings, createdAt } = queue;
   const job = log.records[offset];
   if (job?.key === undefined || settings.some(({ only }) => only !== "newest")) return false;
-  if (log.settings.some((each) => each.at >= createdAt && !each.keys)) return false;
+  // A call can turn the index off while the queue's creation is being committed.
+  const atCreation = log.settings.findLastIndex((each) => each.at < createdAt);
+  if (log.settings.slice(Math.max(0, atCreation)).some(({ keys }) => !keys)) return false;
   if (queue.eventsOf(offset).some((event) => event.cause === "fail" && event.at <= at))
     return false;
   const newer = log.next({ key: job.key }, offset + 1);
