@@ -335,9 +335,9 @@ export class LogLookup {
   /** Asks where the log starts. @throws ProglogError `unknown-log` if a later log has its name. */
   async startOffset(limits: Deadline): Promise<number> {
     const { id, startOffset } = await this.calls.ask("findLog", { log: this.name }, limits);
-    // A lower id only means that the node is behind.
     if (id > this.id) throw this.#replaced();
-    return startOffset;
+    // A node that is behind may describe an earlier log of this name. Too low a start is safe.
+    return id === this.id ? startOffset : 0;
   }
 
   /** Fetches the compaction settings. A lagging node's `purgeCount` may be low, which is safe. */

@@ -80,3 +80,12 @@ test("a table reads without purgeCount at a server that refuses it", async () =>
   await (await again.stream()).end();
   expect(table.value?.size).toBe(0);
 });
+
+test("a new cursor ignores the start of a deleted log that a lagging node still has", async () => {
+  const { client, next } = manualHttp();
+  watchLoop(client.log("a").consume({ cursor: "c" }));
+  await (await next()).findLog(2);
+  await (await next()).refuse("unknown-cursor");
+  await (await next()).answer({ name: "a", id: 1, startOffset: 7, endOffset: 9 });
+  expect((await next()).body).toMatchObject({ offset: 0 });
+});
