@@ -287,11 +287,9 @@ class TransactionCall<Records extends Sized> {
     const loads = guests.flatMap((guest) => guest.prefetch(host.updated) ?? []);
     if (loads.length === 0) return;
     turn.invitedCount = loads.length;
-    const startMs = clock.now();
     const waiting = linkedAbort();
     const late = sleep(clock, waitMs, waiting.signal);
     await this.#wait(Promise.race([Promise.all(loads), late])).finally(() => waiting.end());
-    turn.guestsMs += clock.now() - startMs;
     turn.guestsMs = clock.now() - turn.startMs;
   }
 
