@@ -159,6 +159,7 @@ export class ClusterWorld {
       transfer: async (id: string | undefined) => this.#transfer(id),
     };
     Object.defineProperties(replica, {
+      term: { value: 1 },
       isLeader: { get: () => this.leaderId === this.self.id },
       disk: {
         get: () => ({
