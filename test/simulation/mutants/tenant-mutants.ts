@@ -17,6 +17,10 @@ export const tenantMutants: readonly Mutant[] = [
     file: "src/service/queues/tenant-loads.ts",
     find: "this.#unread.add(offset);",
     replace: "",
+    needs: ({ faults, model }) =>
+      faults.has("transfers") &&
+      model?.queues?.slowRate === 0.8 &&
+      model.queues.settings.tenantActiveMax === 1,
   },
   {
     name: "tenant-never-rests",
@@ -33,6 +37,8 @@ export const tenantMutants: readonly Mutant[] = [
     file: "src/service/queues/tenant-loads.ts",
     find: "return this.#inheritedMs === -Infinity;",
     replace: "return true;",
+    needs: ({ faults, model }) =>
+      faults.has("transfers") && model?.queues?.settings.tenantIntervalMs === 400,
   },
   {
     name: "tenants-only-take-turns",
@@ -57,5 +63,14 @@ export const tenantMutants: readonly Mutant[] = [
     file: "src/service/queues/tenant-queues.ts",
     find: "tenant.from = found.to < tenant.to ? found.to : Infinity;",
     replace: "tenant.from = Infinity;",
+    // The bug needs a gap that spans two blocks of the index.
+    tuning: [
+      {
+        file: "src/service/queues/job-index.ts",
+        find: "const blockJobs = 1024;",
+        replace: "const blockJobs = 4;",
+      },
+    ],
+    needs: ({ limits }) => limits.queues?.aheadMax === 8,
   },
 ];
