@@ -95,7 +95,7 @@ async function bodyOf<Next>(
 ): Promise<Buffer> {
   const write = async (beforeCold: ReadOptions["beforeCold"]): Promise<Buffer> =>
     host.lane.run(pageJson(await read(beforeCold), nextOf), signal);
-  return host.coldReads.runFrom(host.confirmedPages, signal, write, true);
+  return host.coldReads.runFrom(host.confirmedPages, signal, write);
 }
 
 /** Escapes and base64 make records larger, so the JSON may have to end before the page does. */

@@ -47,30 +47,27 @@ export class ColdReadPermits {
   /**
    * Runs work under the limit for local reads. If the work calls `beforeCold` (see `ReadOptions`),
    * it releases its local permit, and takes a permit for bucket reads instead.
-   *
-   * @param isOneAnswer True if a late answer has all records. They are in memory then, so the work
-   *   finishes without waiting for a permit again.
    */
   async runFrom<Result>(
     local: Semaphore,
     signal: AbortSignal,
     work: (beforeCold: ReadOptions["beforeCold"]) => Promise<Result>,
-    isOneAnswer = false,
   ): Promise<Result> {
     let free = await local.acquire(signal);
     let moving: Promise<void> | undefined;
     const move = async (late: Promise<unknown> | undefined): Promise<void> => {
       free();
+      free = () => undefined;
       const cold = await (late === undefined ? this.take(signal) : this.#takeBefore(late, signal));
-      if (cold !== undefined) free = cold;
-      else if (isOneAnswer) {
-        local.force(1);
-        free = () => local.give(1);
-      } else {
-        free = await local.acquire(signal);
-        // The next answer may be late too.
-        moving = undefined;
+      if (cold !== undefined) {
+        free = cold;
+        return;
       }
+      // The late records are in memory now. If the work waited in line, nothing would limit them.
+      local.force(1);
+      free = () => local.give(1);
+      // The next answer may be late too.
+      moving = undefined;
     };
     try {
       return await work(async (late) => (moving ??= move(late)));

@@ -49,11 +49,27 @@ test("a gateway's read gives its local place up again if a later answer is late 
   expect(local.takenCount).toBe(0);
 });
 
-test("a late answer that has all records counts at once, instead of waiting in memory", async () => {
+test("a late answer counts at once, instead of waiting in memory", async () => {
   const { local, cold } = start();
-  const work: Parameters<typeof cold.runFrom<number>>[2] = async (beforeCold) => {
+  let takenCount = 0;
+  void cold.runFrom(local, signal, async (beforeCold) => {
     await beforeCold?.(settled().then(() => local.force(2)));
-    return local.takenCount;
-  };
-  expect([await cold.runFrom(local, signal, work, true), local.takenCount]).toEqual([3, 2]);
+    takenCount = local.takenCount;
+  });
+  await settled();
+  await settled();
+  expect([takenCount, local.takenCount]).toEqual([3, 2]);
+});
+
+test("a read that is aborted during a second late answer gives its place back once", async () => {
+  const { local, cold } = start();
+  const caller = new AbortController();
+  const reading = cold.runFrom(local, caller.signal, async (beforeCold) => {
+    await beforeCold?.(Promise.resolve());
+    await beforeCold?.(new Promise(() => undefined));
+  });
+  await settled();
+  caller.abort(new Error("gone"));
+  await expect(reading).rejects.toThrow("gone");
+  expect(local.takenCount).toBe(0);
 });
