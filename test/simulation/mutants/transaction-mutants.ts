@@ -95,7 +95,7 @@ export const transactionMutants: readonly Mutant[] = [
     rule: "R-L19",
     why: "a service starves beside a quicker writer",
     file: "src/client/core/transactions/sharing-budget.ts",
-    find: "this.#savedMs >= 0 && ",
+    find: "(this.#savedMs ?? 0) >= 0 && ",
     replace: "",
   },
 ];

@@ -108,12 +108,14 @@ export class CommitGroup<Records extends { readonly length: number }> {
   ): Promise<void> {
     const written = host.draft.updated.map(idOf);
     let nextTask: Promise<undefined> | undefined;
+    let runCount = 0;
     for (const guest of guests) {
       const { invite } = guest;
       const reads = invite && guest.takeReads(written);
       if (invite === undefined || reads === undefined) continue;
-      // A prefetch was counted when it started.
-      if (!reads.isLoaded) this.#turn.invitedCount += 1;
+      runCount += 1;
+      // Guests whose reads were late are counted already.
+      this.#turn.invitedCount = Math.max(this.#turn.invitedCount, runCount);
       reads.earlier = writersOf(this.#members).map(({ own }) => own);
       const answered = new Promise<Member<Records> | undefined>((answer) => {
         guest.invite = undefined;

@@ -3,8 +3,9 @@
  *
  * Sharing can be worse than committing alone. A group takes longer between its read and its commit,
  * so it may always lose to a quicker writer, and a guest's reads or run may be wasted. One rule
- * covers all such cases: sharing may waste only as much time as it has saved. Otherwise,
- * transactions commit alone, and a small part of their time pays for another attempt.
+ * covers all such cases: apart from a first credit, sharing may waste only as much time as it has
+ * saved. Otherwise, transactions commit alone, and a small part of their time pays for another
+ * attempt.
  */
 
 /** The time for which one transaction has its keys: a run, its commit, and any backoff. */
@@ -12,8 +13,9 @@ export interface Turn {
   readonly budget: SharingBudget;
   readonly startMs: number;
   readonly mayShare: boolean;
-  /** The guests whose reads or runs it has started, and those that were in its commit. */
+  /** The guests whose runs it has started, or whose reads it hasn't waited for to the end. */
   invitedCount: number;
+  /** The guests that were in its commit. */
   joinedCount: number;
   /** The time that it has waited for them. */
   guestsMs: number;
@@ -21,15 +23,20 @@ export interface Turn {
 
 /** The share of the time of single commits that goes into further attempts. */
 const allowance = 1 / 8;
-/** Neither savings nor debts exceed the time of this many single commits. */
-const commitsMax = 16;
+/**
+ * The first credit and the bounds, in the time of single commits. Savings must outlast the losing
+ * streaks among equal clients. One that commits alone is a quicker writer for the others, so they
+ * would all stop sharing.
+ */
+const commits = { credit: 16, savedMax: 64, owedMax: 16 };
 /** Guests that lengthen a race by this share get all the blame for its loss, and others a part. */
 const decisive = 1 / 4;
 /** The weight of the earlier turns in the averages. */
 const decay = 7 / 8;
 
 export class SharingBudget {
-  #savedMs = 0;
+  /** Undefined until a turn has shown how long a commit takes. */
+  #savedMs: number | undefined;
   /** Decaying sums over the turns without guests. */
   readonly #alone = { ms: 0, commits: 0 };
   /** The time from the read to the end of the commit, without guests, in the last success. */
@@ -38,7 +45,7 @@ export class SharingBudget {
   #sharing: Turn | undefined;
 
   beginTurn(nowMs: number): Turn {
-    const mayShare = this.#savedMs >= 0 && (this.#sharing?.invitedCount ?? 0) === 0;
+    const mayShare = (this.#savedMs ?? 0) >= 0 && !hasGuests(this.#sharing);
     const counts = { invitedCount: 0, joinedCount: 0, guestsMs: 0 };
     const turn = { budget: this, startMs: nowMs, mayShare, ...counts };
     if (mayShare) this.#sharing = turn;
@@ -50,7 +57,7 @@ export class SharingBudget {
     const { invitedCount, joinedCount, guestsMs } = turn;
     const ms = nowMs - turn.startMs;
     const alone = this.#alone;
-    const isAlone = invitedCount + joinedCount === 0;
+    const isAlone = !hasGuests(turn);
     if (isAlone) {
       alone.ms = decay * alone.ms + ms;
       alone.commits = decay * alone.commits + Number(isCommitted);
@@ -63,8 +70,13 @@ export class SharingBudget {
     const blame = guestsMs > 0 ? Math.min(1, guestsMs / (decisive * raceMs)) : 0;
     const gainMs = isCommitted ? (1 + joinedCount) * commitMs - ms : -guestsMs - blame * ownMs;
     const wastedCount = invitedCount - joinedCount;
-    this.#savedMs += isAlone ? allowance * ms : gainMs - wastedCount * commitMs;
-    const boundMs = commitsMax * commitMs;
-    this.#savedMs = Math.min(Math.max(this.#savedMs, -boundMs), boundMs);
+    const changeMs = isAlone ? allowance * ms : gainMs - wastedCount * commitMs;
+    const savedMs = (this.#savedMs ?? commits.credit * commitMs) + changeMs;
+    const [minMs, maxMs] = [-commits.owedMax * commitMs, commits.savedMax * commitMs];
+    this.#savedMs = Math.min(Math.max(savedMs, minMs), maxMs);
   }
+}
+
+function hasGuests(turn: Turn | undefined): boolean {
+  return turn !== undefined && (turn.invitedCount > 0 || turn.guestsMs > 0);
 }

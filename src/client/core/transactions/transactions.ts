@@ -289,8 +289,11 @@ class TransactionCall<Records extends Sized> {
     turn.invitedCount = loads.length;
     const waiting = linkedAbort();
     const late = sleep(clock, waitMs, waiting.signal);
-    await this.#wait(Promise.race([Promise.all(loads), late])).finally(() => waiting.end());
+    const loading = Promise.race([Promise.all(loads), late]);
+    const loaded = await this.#wait(loading).finally(() => waiting.end());
     turn.guestsMs = clock.now() - turn.startMs;
+    // Reads that arrive in time cost only that time. The next group can use what this one leaves.
+    if (loaded !== undefined) turn.invitedCount = 0;
   }
 
   #endTurn(isCommitted: boolean): void {

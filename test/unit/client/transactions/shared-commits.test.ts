@@ -203,6 +203,19 @@ test("large writes are spread over several commits", async () => {
   expect(largestGroup()).toBe(2);
 });
 
+test("a key keeps sharing if more guests have read than one commit can take", async () => {
+  const { client, others, commits, count } = await start();
+  const files = client.log("files", { create: true });
+  const order = async (id: string) =>
+    client.transaction(async (tx) => {
+      await tx.last(others, id);
+      await count(tx);
+      tx.produce(files, new Uint8Array(30_000));
+    });
+  await Promise.all(range(60).map(order));
+  expect(commits.mock.calls.length).toBeLessThanOrEqual(20);
+});
+
 test("an update that is lost within a transaction warns once, and updates in turn never do", async () => {
   const { client, counters, count } = await start();
   const warn = vi.spyOn(console, "warn").mockReturnValue();

@@ -44,10 +44,20 @@ test("large groups that win every third time always share", () => {
   expect(countOf(turns)).toBe(1000);
 });
 
+test("a key keeps sharing if its first groups lose to an equal client", () => {
+  const turns = play(new SharingBudget(), 100, (nth) => (nth < 4 ? loses : wins));
+  expect(countOf(turns)).toBe(100);
+});
+
+test("savings outlast the losing streaks among equal clients", () => {
+  const turns = play(new SharingBudget(), 1000, (nth) => (nth % 40 < 20 ? wins : loses));
+  expect(countOf(turns)).toBe(1000);
+});
+
 test("old savings don't keep a key sharing in vain", () => {
   const budget = new SharingBudget();
   play(budget, 1000, () => wins);
-  expect(play(budget, 20, () => loses).indexOf(false)).toBe(9);
+  expect(play(budget, 50, () => loses).indexOf(false)).toBe(33);
 });
 
 test("on a long link, guests aren't blamed for races that a single commit would lose too", () => {
