@@ -68,6 +68,7 @@ const rareCases = {
   "a new node replaces a learner that has just moved": runOf("pipelines", 17),
   "a leader is replaced while it waits for copies": runOf("careless", 1852),
   "the lead returns late to a healthy node in its zone": runOf("liveness", 51),
+  "a job with an invalid delay is replaced": runOf("schedules", 617530300),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

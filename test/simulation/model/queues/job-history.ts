@@ -188,7 +188,10 @@ export class JobHistory {
     const { key, offset } = record;
     const { haveRightSpeed } = this.#scene.world.wallClocks;
     if (!queue.settings.some(({ only, at }) => only === "newest" && at <= event.at)) return false;
-    if (isEnd(before) || before?.parked?.state === "retry") return false;
+    // The leader may find a job's delay invalid and replace it, before either change is applied.
+    // Such a job has never run, and docs/reference/queues.md allows this.
+    const hasFailed = isEnd(before) && before?.cause !== "park";
+    if (hasFailed || before?.parked?.state === "retry") return false;
     if (haveRightSpeed && runs.some((run) => this.#holds(run, event.at))) return false;
     const newer = key === undefined ? undefined : queue.log.next({ key }, offset + 1);
     return newer !== undefined && newer.index < event.index;
