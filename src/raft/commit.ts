@@ -42,6 +42,28 @@ export function commitTo(state: RaftState, index: number): void {
   if (index > state.commitIndex) advanceCommit(state, index);
 }
 
+/**
+ * Follower: true if the leader's entry at this position differs from one that this node has
+ * committed. The message must then be ignored. There are two causes:
+ *
+ * - The leader is deposed, but neither node knows that yet. This node has learned of the commit
+ *   through a snapshot, which doesn't say in which term that happened (rule R-S12).
+ * - Other members have lost synced entries, and elected a leader without them. Only then can that
+ *   leader commit its own entry here, so this case is reported (rule R-S13).
+ */
+export function contradictsCommitted(
+  state: RaftState,
+  { index, term }: { readonly index: number; readonly term: number },
+  leaderCommitIndex: number,
+): boolean {
+  if (index > state.commitIndex) return false;
+  const { log } = state;
+  // The terms of dropped entries are unknown, but terms never fall along a log.
+  const agrees = index < log.snapshotIndex ? term <= log.snapshotTerm : term === log.termAt(index);
+  if (!agrees && index <= leaderCommitIndex) state.emit({ type: "committedLost", index });
+  return !agrees;
+}
+
 function advanceCommit(state: RaftState, index: number): void {
   assert(index <= state.log.lastIndex, "only held entries are committed");
   state.commitIndex = index;

@@ -145,6 +145,11 @@ export type Effect =
    */
   | { readonly type: "transferred"; readonly id: number }
   | { readonly type: "fetchSnapshot"; readonly from: NodeId; readonly index: number }
+  /**
+   * The leader has committed another entry at an index that this node has committed too. The core
+   * keeps its own entries, and can't follow that leader. The effect repeats while the leader tries.
+   */
+  | { readonly type: "committedLost"; readonly index: number }
   /** This configuration is in force from now on. */
   | { readonly type: "configured"; readonly configuration: Configuration; readonly index: number }
   /** The role, the term or the leader has changed. */

@@ -72,6 +72,10 @@ export class RaftLog {
     return this.#snapshotIndex;
   }
 
+  get snapshotTerm(): number {
+    return this.#snapshotTerm;
+  }
+
   get lastIndex(): number {
     return this.#lastIndex;
   }

@@ -6,7 +6,7 @@
  * everything that it acknowledges is durable.
  */
 import { assert, present } from "../common/assert.js";
-import { commitTo } from "./commit.js";
+import { commitTo, contradictsCommitted } from "./commit.js";
 import { hearLeader, isFailing } from "./fitness.js";
 import type { AppendEntriesRequest, AppendEntriesResponse, Entry, NodeId } from "./message.js";
 import { Progress } from "./progress.js";
@@ -184,8 +184,9 @@ export function handleAppendRequest(state: RaftState, request: AppendEntriesRequ
   }
   state.isLeaderFailing = request.isFailing === true;
   hearLeader(state);
+  if (isContradicted(state, request)) return;
   const { prevIndex, prevTerm } = request;
-  // Entries that a snapshot covers are committed, so both logs agree on them (rule R-R1).
+  // The entries that a snapshot covers can't be compared one by one (rule R-R1).
   const isCovered = prevIndex < state.log.snapshotIndex;
   if (!isCovered && state.log.termAt(prevIndex) !== prevTerm) {
     rejectAppend(state, request);
@@ -195,6 +196,12 @@ export function handleAppendRequest(state: RaftState, request: AppendEntriesRequ
   const verified = prevIndex + request.entries.length;
   commitTo(state, Math.min(request.commitIndex, verified, state.log.lastIndex));
   respond(state, request, { rejected: false, index: verified, conflictTerm: 0, conflictIndex: 0 });
+}
+
+function isContradicted(state: RaftState, request: AppendEntriesRequest): boolean {
+  const { prevIndex: index, prevTerm: term, entries, commitIndex } = request;
+  if (contradictsCommitted(state, { index, term }, commitIndex)) return true;
+  return entries.some((entry) => contradictsCommitted(state, entry, commitIndex));
 }
 
 /**

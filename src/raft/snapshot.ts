@@ -9,6 +9,7 @@
  * configurations.
  */
 import { present } from "../common/assert.js";
+import { contradictsCommitted } from "./commit.js";
 import { hearLeader } from "./fitness.js";
 import type { Configuration, NodeId, SnapshotOffer, SnapshotResponse } from "./message.js";
 import type { Progress } from "./progress.js";
@@ -48,6 +49,8 @@ export function handleSnapshotOffer(state: RaftState, offer: SnapshotOffer): voi
     becomeFollower(state, offer.term, offer.from);
   }
   hearLeader(state);
+  if (contradictsCommitted(state, { index: offer.index, term: offer.snapshotTerm }, offer.index))
+    return;
   if (offer.index <= state.commitIndex) {
     respond(state, offer.from, state.commitIndex, offer.round);
     return;
@@ -78,11 +81,12 @@ export function handleSnapshotFetched(
   if (snapshot.index <= state.commitIndex) return;
   // The snapshot may come from a member that is already in a newer term.
   if (snapshot.term > state.term) becomeFollower(state, snapshot.term, null);
-  // This node may have asked for the snapshot as a follower, and may have become leader since. If
-  // its log doesn't have the snapshot's last entry, then a leader of a newer term has committed
-  // that entry, and this node must step down.
-  const isContradicted = state.log.termAt(snapshot.index) !== snapshot.term;
-  if (state.role === "leader" && isContradicted) becomeFollower(state, state.term, null);
+  // This node asked for the snapshot as a follower, and may have campaigned since. If its log lacks
+  // the snapshot's last entry, the log is replaced, and the voters with it. The votes that it got
+  // for its old log must not count among the new voters. If it already leads, then a leader of a
+  // newer term has committed that entry (rule R-S12).
+  const replacesLog = state.log.termAt(snapshot.index) !== snapshot.term;
+  if (state.role !== "follower" && replacesLog) becomeFollower(state, state.term, null);
   state.installSnapshot(snapshot.index, snapshot.term, snapshot.configuration);
   if (state.leaderId === null || state.leaderId === state.id) return;
   const { id: from, term, leaderId: to, commitIndex: index } = state;

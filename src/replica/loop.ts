@@ -99,6 +99,8 @@ export class ReplicaLoop {
   readonly keptStates: RetainedStates;
   /** The number of snapshots that this process has installed. */
   snapshotCount = 0;
+  /** The first index at which this node found that the cluster has lost a committed entry. */
+  lostIndex: number | undefined;
   readonly diskWatch: DiskWatch;
   readonly slowDisk: SlowDiskDetector;
   readonly clockWatch: ClockWatch;
@@ -368,6 +370,9 @@ export class ReplicaLoop {
       case "fetchSnapshot":
         this.installing.fetch(effect.from, effect.index);
         return;
+      case "committedLost":
+        this.#committedLost(effect.index);
+        return;
       case "configured":
         this.followConfiguration();
         return;
@@ -375,6 +380,14 @@ export class ReplicaLoop {
         this.#stateChanged(effect.cause);
         return;
     }
+  }
+
+  #committedLost(index: number): void {
+    // Only a checkpoint tells the next start that the entry is committed, and mustn't be replaced.
+    if ((this.checkpointer.saved?.appliedIndex ?? 0) < index) this.checkpointer.trimmed();
+    if (this.lostIndex !== undefined) return;
+    this.lostIndex = index;
+    for (const listener of this.changeListeners) listener();
   }
 
   #persist(persist: Persist): void {

@@ -8,16 +8,18 @@ import { clusterOf, elect, lastAnswer, ledCluster, sentOf } from "./cluster.js";
 import { member } from "./network.js";
 
 describe("the core", () => {
-  test("stops instead of cutting a committed entry", () => {
+  test("ignores an append that would cut a committed entry", () => {
     const network = ledCluster({ voters: 3 });
     network.propose("1", 1, "a");
     network.stabilize();
     const entry = { index: 2, term: 5, kind: "command", data: Buffer.from("b") } as const;
     const head = { type: "appendRequest", from: "3", to: "2", term: 5 } as const;
     const message = { ...head, prevIndex: 1, prevTerm: 1, entries: [entry] };
+    network.step("2", { type: "receive", message: { ...message, commitIndex: 0, round: 0 } });
+    expect(network.node("2").core?.termAt(2)).toBe(1);
     expect(() => {
-      network.step("2", { type: "receive", message: { ...message, commitIndex: 0, round: 0 } });
-    }).toThrow("a committed entry is never cut");
+      network.step("2", { type: "receive", message: { ...message, commitIndex: 2, round: 0 } });
+    }).toThrow("2 reports that its committed entry 2 is lost");
   });
 
   test("returns no effects after its disk has failed", () => {

@@ -282,6 +282,8 @@ export class Network {
         this.#log(`${node.id} fetch snapshot ${effect.index} from ${effect.from}`);
         node.fetching = { from: effect.from, index: effect.index };
         return;
+      case "committedLost":
+        throw new Error(`${node.id} reports that its committed entry ${effect.index} is lost`);
       case "stateChanged":
         this.#log(`${node.id} is ${this.describeState(node.id)}`);
         return;
@@ -294,7 +296,16 @@ export class Network {
     node: Node,
     effect: Exclude<
       Effect,
-      { type: "persist" | "send" | "apply" | "load" | "fetchSnapshot" | "stateChanged" }
+      {
+        type:
+          | "persist"
+          | "send"
+          | "apply"
+          | "load"
+          | "fetchSnapshot"
+          | "committedLost"
+          | "stateChanged";
+      }
     >,
   ): void {
     this.answers.push(effect);
