@@ -233,7 +233,7 @@ describe("an inspection", () => {
     await writeFile(join(directory, "checkpoint/CURRENT"), "MANIFEST-999999\n");
     const { faults } = await inspectDirectory(directory);
     expect(faults).toHaveLength(1);
-    expect(faults[0]).toMatchObject({ file: "checkpoint" });
+    expect(faults[0]).toMatchObject({ file: "checkpoint/CURRENT" });
     expect(faults[0]?.what).not.toContain(tmpdir());
   });
 

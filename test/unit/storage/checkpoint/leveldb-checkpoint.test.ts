@@ -253,7 +253,8 @@ describe("a LevelDbCheckpointStore", () => {
     await store.save({ ...checkpoint, appliedIndex: 99 });
     await store.close();
     expect(write.mock.calls).toEqual([[{ sync: true }], [{ sync: true }]]);
-    expect(write.mock.contexts.at(-1)).toHaveLength(1);
+    // Only `meta` and `sum`.
+    expect(write.mock.contexts.at(-1)).toHaveLength(2);
   });
 
   test.each([true, false])(
