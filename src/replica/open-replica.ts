@@ -24,6 +24,7 @@ import { StateMachine } from "../state-machine/state-machine.js";
 import {
   checkCovered,
   checkFollows,
+  checkHolds,
   checkTerm,
   isReplacedBySnapshot,
 } from "../storage/checkpoint/checkpoint-check.js";
@@ -142,6 +143,7 @@ async function fitLog(opened: OpenedRaftLog, checkpoint: Checkpoint): Promise<Lo
   checkTerm(opened.hardState.term, checkpoint);
   checkCovered(opened.coveredIndex, checkpoint);
   checkFollows(locations, checkpoint);
+  checkHolds(locations, checkpoint);
   if (locations.isEmpty) return atCheckpoint(checkpoint);
   if (isReplacedBySnapshot(locations, checkpoint)) {
     await new Promise<void>((resolve) => {

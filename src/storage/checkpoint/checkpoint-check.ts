@@ -8,6 +8,7 @@
  */
 import { DamageError } from "../damage.js";
 import type { EntryLocations } from "../raft-log/entry-locations.js";
+import { raftFileName } from "../raft-log/raft-file.js";
 import type { Checkpoint } from "./checkpoint.js";
 
 type Applied = Pick<Checkpoint, "appliedIndex" | "appliedTerm">;
@@ -46,6 +47,20 @@ export function checkFollows(locations: EntryLocations, { appliedIndex }: Applie
   if (locations.isEmpty || locations.firstIndex <= appliedIndex + 1) return;
   const missing = `entries ${String(appliedIndex + 1)} to ${String(locations.firstIndex - 1)}`;
   throw new DamageError("raft", 0, `${missing} are neither in the log nor in the checkpoint`);
+}
+
+/**
+ * Checks that the log has the last entry of a checkpoint that this node took itself, which is one
+ * with a `raftFile`. The entry was durable then, and no snapshot has replaced the log since. So a
+ * log without it is an older copy, which may also lack a vote.
+ *
+ * @throws DamageError
+ */
+export function checkHolds(locations: EntryLocations, checkpoint: Checkpoint): void {
+  const { raftFile, appliedIndex } = checkpoint;
+  if (raftFile === undefined || !isReplacedBySnapshot(locations, checkpoint)) return;
+  const what = `entry ${appliedIndex} is missing, although the checkpoint says that it was durable`;
+  throw new DamageError(`raft/${raftFileName(raftFile)}`, 0, what);
 }
 
 /**

@@ -5,26 +5,27 @@
  * missing index or a segment that no checkpoint names isn't a fault, because a start takes care of
  * it.
  *
- * This code must never write into the directory. LevelDB writes when it opens a database, so the
- * checkpoint is copied to a directory for temporary files and opened there. The lock is a LevelDB
- * database too, so this code doesn't try to take the lock. While a node is running, the files
- * change during the inspection, and the report is unreliable.
+ * This code must never write into the directory. The lock is a LevelDB database, which writes when
+ * it's opened, so this code doesn't try to take the lock. While a node is running, the files change
+ * during the inspection, and the report is unreliable.
  */
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-
-import { checkCovered, checkFollows, checkTerm } from "../checkpoint/checkpoint-check.js";
+import {
+  checkCovered,
+  checkFollows,
+  checkHolds,
+  checkTerm,
+} from "../checkpoint/checkpoint-check.js";
 import { allSegments } from "../checkpoint/checkpoint.js";
 import type { Checkpoint } from "../checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../checkpoint/leveldb-checkpoint.js";
+import { readCheckpointFiles } from "../checkpoint/leveldb-checkpoint.js";
 import { isEvicted } from "../commit-log/segment.js";
-import { DamageError, NewerFormatError } from "../damage.js";
-import { DiskError, readWholeFile, writeAll } from "../disk/disk.js";
+import { readWholeFile } from "../disk/disk.js";
 import type { Disk } from "../disk/disk.js";
 import { NodeDisk } from "../disk/node-disk.js";
 import { frameBody, frameKinds } from "../frame.js";
 import { identityFaults, readIdentity, refuseLostIdentity } from "../identity.js";
 import type { Identity } from "../identity.js";
+import { markFileName } from "../raft-log/durable-mark.js";
 import { readRaftFileHeader, scanRaftFile, sequenceOf } from "../raft-log/raft-file.js";
 import type { ScannedFile } from "../raft-log/raft-file.js";
 import { checkReaches, findRaftLog } from "../raft-log/raft-log-recovery.js";
@@ -79,22 +80,11 @@ function sayIdentity(report: Report, identity: Identity | undefined): void {
 }
 
 async function inspectCheckpoint(disk: Disk, report: Report): Promise<Checkpoint | undefined> {
-  const names = (await disk.list(checkpointDirectory)).filter((name) => name !== "LOCK");
-  if (names.length === 0) {
-    report.say("checkpoint: none");
-    return undefined;
-  }
-  if (!names.includes("CURRENT")) {
-    report.fault(`${checkpointDirectory}/CURRENT`, 0, "the file is missing");
-    return undefined;
-  }
-  const loaded = await loadCopy(disk, names);
-  if (loaded instanceof Error) {
-    report.fault(checkpointDirectory, 0, loaded.message);
-    return undefined;
-  }
+  const found = await report.attempt(() => readCheckpointFiles(disk, checkpointDirectory));
+  if (found === undefined) return undefined;
+  const loaded = found.checkpoint;
   if (loaded === undefined) {
-    report.say("checkpoint: empty");
+    report.say(`checkpoint: ${found.exists ? "empty" : "none"}`);
     return undefined;
   }
   const { appliedIndex, appliedTerm, startOffset, endOffset, segments } = loaded;
@@ -126,82 +116,14 @@ async function inspectCheckpoint(disk: Disk, report: Report): Promise<Checkpoint
   return loaded;
 }
 
-/** Number of copies made by this process, so that concurrent inspections use separate copies. */
-let copyCount = 0;
-
-/** Loads the checkpoint from a copy of its database, or returns an Error with the reason. */
-async function loadCopy(
-  disk: Disk,
-  names: readonly string[],
-): Promise<Checkpoint | Error | undefined> {
-  copyCount += 1;
-  const copy = `proglog-inspect-${String(process.pid)}-${String(copyCount)}`;
-  const scratch = await scratchWith(copy);
-  try {
-    for (const name of names) {
-      const bytes = await readWholeFile(disk, `${checkpointDirectory}/${name}`);
-      const file = await scratch.create(`${copy}/${name}`);
-      await writeAll(file, 0, bytes);
-      await file.close();
-    }
-    return await loadFrom(join(scratch.rootDirectory, copy));
-  } finally {
-    await scratch.removeTree(copy);
-  }
-}
-
-/** Creates the directory `copy` in a place where temporary files can be written. */
-async function scratchWith(copy: string): Promise<NodeDisk> {
-  // In a container with a read-only root, often only shared memory can be written to.
-  for (const place of [tmpdir(), "/dev/shm"]) {
-    const scratch = new NodeDisk(place);
-    try {
-      // An earlier process with the same id may have been killed and left its copy.
-      await scratch.removeTree(copy);
-      await scratch.makeDirectory(copy);
-      return scratch;
-    } catch (error) {
-      if (!(error instanceof DiskError)) throw error;
-    }
-  }
-  throw new Error(`Can't write to ${tmpdir()}. Set TMPDIR to a directory for temporary files.`);
-}
-
-async function loadFrom(path: string): Promise<Checkpoint | Error | undefined> {
-  let store: LevelDbCheckpointStore;
-  try {
-    store = await LevelDbCheckpointStore.open(path);
-  } catch (error) {
-    const cause = error instanceof Error ? (error.cause ?? error) : error;
-    return new Error(`the database can't be opened: ${reasonOf(cause).replaceAll(path, "")}`);
-  }
-  try {
-    return await store.load();
-  } catch (error) {
-    // The error names the copy, which is about to be deleted.
-    if (error instanceof NewerFormatError) {
-      throw new NewerFormatError(checkpointDirectory, 0, error.subject);
-    }
-    if (error instanceof DamageError) return new Error(error.what);
-    throw error;
-  } finally {
-    await store.close();
-  }
-}
-
-function reasonOf(cause: unknown): string {
-  if (cause instanceof DamageError) return cause.what;
-  return cause instanceof Error ? cause.message : String(cause);
-}
-
 /** Checks each file by itself, and then reads all of them as a start would. */
 async function inspectRaftLog(disk: Disk, report: Report): Promise<FoundLog | undefined> {
   const names = await disk.list(raftDirectory);
   for (const name of names) {
     const sequence = sequenceOf(name);
     const path = `${raftDirectory}/${name}`;
-    if (sequence === undefined) report.say(`${path}: not part of the Raft log`);
-    else await inspectRaftFile(disk, report, path, sequence);
+    if (sequence !== undefined) await inspectRaftFile(disk, report, path, sequence);
+    else if (name !== markFileName) report.say(`${path}: not part of the Raft log`);
   }
   const found = await report.attempt(() => findRaftLog(disk, raftDirectory));
   if (found === undefined) return undefined;
@@ -288,7 +210,8 @@ async function checkFit(
   if (identity?.hasLog === true && isBare) {
     report.fault(raftDirectory, 0, "the files of the Raft log are missing");
   }
-  if (identity?.hasCheckpoint === true && checkpoint === undefined) {
+  const isReported = report.faults.some(({ file }) => file.startsWith(checkpointDirectory));
+  if (identity?.hasCheckpoint === true && checkpoint === undefined && !isReported) {
     report.fault("checkpoint", 0, "the checkpoint is missing");
   }
   if (checkpoint === undefined) return;
@@ -296,6 +219,7 @@ async function checkFit(
     () => checkReaches(raft, checkpoint.raftFile ?? 0),
     () => checkTerm(raft.hardState.term, checkpoint),
     () => checkFollows(raft.locations, checkpoint),
+    () => checkHolds(raft.locations, checkpoint),
     () => checkCovered(raft.coveredIndex, checkpoint),
   ];
   for (const check of checks) await report.attempt(check);

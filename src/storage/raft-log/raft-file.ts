@@ -17,11 +17,11 @@
  *
  * - The file is damaged if a valid frame header after p has a barrier above p, or if a later file
  *   is in use and says that this file didn't end at p.
+ * - It's also damaged if the durable mark lies after p (durable-mark.ts).
  * - Otherwise, nothing was promised about the bytes after p. They are a torn tail, which is zeroed.
  *
- * One risk remains: damage in the very last synced write looks like a torn tail. After a clean
- * stop, such damage is detected, because the file then ends with a frame whose barrier covers
- * everything (docs/internals/formats.md).
+ * One risk remains: after a crash, damage to the writes that no mark covers yet looks like a torn
+ * tail (docs/internals/formats.md).
  */
 import { crc32 } from "node:zlib";
 

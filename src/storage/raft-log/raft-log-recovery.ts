@@ -13,6 +13,8 @@ import type { Disk, DiskFile } from "../disk/disk.js";
 import { frameBody, frameBytesOf, frameKinds } from "../frame.js";
 import type { FrameHeader } from "../frame.js";
 import { newerFormatAt } from "../newer-format.js";
+import { readMark } from "./durable-mark.js";
+import type { FoundMark } from "./durable-mark.js";
 import { EntryLocations } from "./entry-locations.js";
 import {
   checkEnd,
@@ -58,6 +60,8 @@ export interface FoundLog {
   tornBytes: number;
   /** Highest barrier of the frames in the active file. */
   barrier: number;
+  /** How far the log was durable shortly before its last write, if a mark says so. */
+  mark?: FoundMark | undefined;
   /** Damaged files and all files before them, oldest first. The checkpoint covers their entries. */
   readonly needless: string[];
   /** The first entry that starts an unknown disk format, unless a later frame has truncated it. */
@@ -214,6 +218,19 @@ async function readFiles(
     }
   }
   if (previous !== undefined) judgeActive(found, previous.path, previous.scanned);
+  found.mark = await readMark(disk, directory);
+  // The caller knows best what it means if there are no files at all.
+  if (sequences.length > 0) checkMark(found, pathOf);
+}
+
+/** Checks that the log reaches its mark (rule R-D10). A later file vouches for an earlier one. */
+function checkMark({ mark, files }: FoundLog, pathOf: (sequence: number) => string): void {
+  const { sequence = 0, salt, end = 0 } = files.at(-1) ?? {};
+  if (mark === undefined || mark.sequence < sequence) return;
+  const isThere = mark.sequence === sequence && mark.salt === salt;
+  if (isThere && mark.position <= end) return;
+  const what = `frames are damaged or missing, although they were durable up to ${mark.position}`;
+  throw new DamageError(pathOf(mark.sequence), isThere ? end : 0, what);
 }
 
 interface PreviousFile {

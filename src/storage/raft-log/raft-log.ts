@@ -32,6 +32,7 @@ import {
   readHeader,
   stampLocation,
 } from "../frame.js";
+import { MarkWriter } from "./durable-mark.js";
 import type { EntryLocations } from "./entry-locations.js";
 import { RaftFilePool, zero } from "./raft-file-pool.js";
 import type { LogFile } from "./raft-file-pool.js";
@@ -118,6 +119,7 @@ export class RaftLogStore {
   readonly #options: RaftLogOptions;
   readonly #onSynced: RaftLogPorts["onSynced"];
   readonly #pool: RaftFilePool;
+  readonly #marks: MarkWriter;
   readonly #onFailed: (error: Error) => void;
   readonly #locations: EntryLocations;
   readonly #files: LogFile[] = [];
@@ -185,6 +187,13 @@ export class RaftLogStore {
     this.#options = options;
     this.#onSynced = onSynced;
     this.#pool = new RaftFilePool(disk, clock, random, options);
+    this.#marks = new MarkWriter({
+      disk,
+      clock,
+      directory: options.directory,
+      found: found.mark,
+      onFailed: (error) => this.#fail(error),
+    });
     this.#onFailed = onFailed;
     this.#locations = found.locations;
     this.#hardState = found.hardState;
@@ -236,6 +245,7 @@ export class RaftLogStore {
     // fill the gap before them.
     if (found.tornBytes > 0) await zero(active.file, this.#position, active.bytes);
     await syncFound(active.file, found);
+    this.#markDurable(active);
     this.#startPreparing();
   }
 
@@ -311,14 +321,15 @@ export class RaftLogStore {
       const startMs = this.#clock.now();
       active.file.sync((syncError) => {
         this.#onSynced?.(this.#clock.now() - startMs);
-        if (syncError === undefined) this.#written(group, start + bytes);
+        if (syncError === undefined) this.#written(active, group, start + bytes);
         else this.#fail(syncError);
       });
     });
   }
 
-  #written(group: readonly QueuedFrame[], end: number): void {
+  #written(active: LogFile, group: readonly QueuedFrame[], end: number): void {
     this.#durablePosition = end;
+    this.#markDurable(active);
     this.#isWriting = false;
     for (const { index, truncateFrom } of group) this.#noteDurable(index, truncateFrom);
     // Preparing the next file may recycle the previous one. So the preparation starts only now,
@@ -326,6 +337,10 @@ export class RaftLogStore {
     this.#startPreparing();
     for (const queued of group) queued.done?.();
     this.#pump();
+  }
+
+  #markDurable({ sequence, salt }: LogFile): void {
+    this.#marks.noteDurable({ sequence, salt, position: this.#durablePosition });
   }
 
   #noteWritten(queued: QueuedFrame, active: LogFile, position: number): void {
@@ -355,6 +370,7 @@ export class RaftLogStore {
   #fail(error: Error): void {
     if (this.#hasFailed) return;
     this.#hasFailed = true;
+    this.#marks.stop();
     this.#queue = [];
     this.#wakeIdle();
     this.#onFailed(error);
@@ -640,14 +656,15 @@ export class RaftLogStore {
     await this.#idle();
     await this.#preparing?.catch(() => undefined);
     await this.#trimming.catch(() => undefined);
+    await this.#marks.close();
     if (!this.#hasFailed) await this.#seal();
     for (const { file } of this.#files) await file.close();
     await this.#next?.file.close();
   }
 
   /**
-   * Writes a last frame, which says that everything before it was durable (its barrier). Without
-   * this frame, damage in the last write would look like a torn tail.
+   * Writes a last frame, which says that everything before it was durable (its barrier). Releases
+   * up to 0.11.0 don't read the mark, and need this to tell damage from a torn tail.
    */
   async #seal(): Promise<void> {
     const active = this.#files.at(-1);

@@ -173,6 +173,8 @@ hostTest(
       }
       report(workload.summary());
       await workload.check();
+      // A node that took a torn write for damage would have repaired itself unnoticed.
+      for (const node of cluster.nodes) expect(node.log(Infinity)).not.toContain("node-damaged");
     });
   },
   testTimeoutMs,

@@ -7,9 +7,11 @@ import { expect, test } from "vitest";
 import {
   checkCovered,
   checkFollows,
+  checkHolds,
   checkTerm,
   isReplacedBySnapshot,
 } from "../../../../src/storage/checkpoint/checkpoint-check.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { EntryLocations } from "../../../../src/storage/raft-log/entry-locations.js";
 
@@ -52,4 +54,13 @@ test("refuses a term older than the checkpoint's, and a checkpoint older than th
   expect(() => {
     checkCovered(11, checkpoint);
   }).toThrow(DamageError);
+});
+
+test("only a snapshot, and no checkpoint of the node itself, may be ahead of its log", () => {
+  const own = { ...emptyCheckpoint, ...checkpoint, raftFile: 1 };
+  for (const log of [logOf(1, 9), logOf(1, 20, 2)]) {
+    checkHolds(log, { ...own, raftFile: undefined });
+    expect(() => checkHolds(log, own)).toThrow("01.raft at 0: entry 10 is missing");
+  }
+  for (const log of [logOf(1, 10), logOf(11, 20), new EntryLocations()]) checkHolds(log, own);
 });

@@ -14,6 +14,7 @@ import {
   frameKinds,
   stampLocation,
 } from "../../../../src/storage/frame.js";
+import { markFileName } from "../../../../src/storage/raft-log/durable-mark.js";
 import {
   encodeRaftFileHeader,
   raftFileHeaderBytes,
@@ -71,8 +72,13 @@ async function fiveFiles(): Promise<SimulatedDisk> {
   return disk;
 }
 
+/** The names in the log's directory, without its mark. */
+async function logFiles(disk: SimulatedDisk): Promise<string[]> {
+  return (await disk.list("raft")).filter((name) => name !== markFileName);
+}
+
 async function sizesOf(disk: SimulatedDisk): Promise<number[]> {
-  return (await disk.list("raft")).map((name) => disk.snapshotBytes(`raft/${name}`)?.length ?? 0);
+  return (await logFiles(disk)).map((name) => disk.snapshotBytes(`raft/${name}`)?.length ?? 0);
 }
 
 async function overwrite(
@@ -182,9 +188,9 @@ describe("a Raft log", () => {
     const { log } = await openLog(disk);
     log.truncatePrefix(6);
     await settled();
-    expect(await disk.list("raft")).toEqual([3, 4, 5, 6].map(raftFileName));
+    expect(await logFiles(disk)).toEqual([3, 4, 5, 6].map(raftFileName));
     await fill(log, 11, 11);
-    expect(await disk.list("raft")).toEqual([4, 5, 6, 7].map(raftFileName));
+    expect(await logFiles(disk)).toEqual([4, 5, 6, 7].map(raftFileName));
     await log.close();
   });
 
@@ -219,7 +225,7 @@ describe("a Raft log", () => {
     await append(log, { truncateFrom: 2, frames: [] });
     log.truncatePrefix(1);
     await settled();
-    expect(await disk.list("raft")).toEqual([4, 5, 6].map(raftFileName));
+    expect(await logFiles(disk)).toEqual([4, 5, 6].map(raftFileName));
     await log.close();
   });
 
@@ -233,7 +239,7 @@ describe("a Raft log", () => {
     log.truncatePrefix(4);
     await fill(log, 1, 10);
     await log.close();
-    expect(await disk.list("raft")).not.toContain(raftFileName(1));
+    expect(await logFiles(disk)).not.toContain(raftFileName(1));
     const again = await openLog(disk);
     expect(again.hardState).toEqual({ term: 4, vote: "b" });
     await again.log.close();
@@ -343,7 +349,7 @@ describe("a Raft log whose disk is full or fails", () => {
     log.truncatePrefix(8);
     await settled();
     expect(failures).toMatchObject([{ fault: "io", path: pathOf(1) }]);
-    expect(await disk.list("raft")).toHaveLength(6);
+    expect(await logFiles(disk)).toHaveLength(6);
     await log.close();
   });
 
@@ -428,7 +434,7 @@ describe("the start of a Raft log", () => {
         const opening = openLog(disk, { reachesFile, dropsCovered: true });
         await expect(opening).rejects.toBeInstanceOf(IntactDataError);
         await expect(salvageRaftLog(disk, "raft")).rejects.toThrow("newer version");
-        expect(await disk.list("raft")).toHaveLength(2);
+        expect(await logFiles(disk)).toHaveLength(2);
       }
     }
   });
@@ -446,7 +452,7 @@ describe("the start of a Raft log", () => {
     const opening = openLog(disk, { reachesFile: 4, dropsCovered: true });
     await expect(opening).rejects.toBeInstanceOf(DiskError);
     await expect(salvageRaftLog(disk, "raft")).rejects.toBeInstanceOf(DiskError);
-    expect(await disk.list("raft")).toHaveLength(6);
+    expect(await logFiles(disk)).toHaveLength(6);
   });
 
   test("drops the files up to the last damaged one that is covered, and only if it may", async () => {

@@ -257,7 +257,7 @@ describe("damage", () => {
     expect(count).toBeGreaterThan(900);
   });
 
-  test("in the last synced group after a crash looks like a torn tail, which is the remaining risk", async () => {
+  test("in a group that was synced just before a crash looks like a torn tail, which is the remaining risk", async () => {
     const disk = await filled(false);
     const { path, bytes } = await activeFile(disk);
     const start = endOfFrames(bytes) - entry(101, 2).frame.length;
