@@ -20,7 +20,7 @@ type Owner = Pick<Stats, "uid" | "gid">;
 
 /** What a node keeps at the top of its directory. An operator may keep other things there. */
 const nodeNames =
-  /^(?:identity|raft|logs?|keys|times|checkpoint|incoming|lock|wiped|outvoted|damaged)\b/;
+  /^(?:identity|raft|logs?|keys|times|checkpoint|incoming|lock|wiped|outvoted|disputed|damaged)\b/;
 
 /** The path and those of its parents that don't exist, innermost first. */
 export function missingPaths(path: string): string[] {

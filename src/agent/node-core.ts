@@ -47,7 +47,7 @@ import { SharedOptions } from "../service/cluster/shared-options.js";
 import { VoteRefusals } from "../service/cluster/vote-refusals.js";
 import { ConsistencyCheck } from "../service/consistency-check/consistency-check.js";
 import type { Difference } from "../service/consistency-check/difference.js";
-import { loadOutvoted } from "../service/consistency-check/outvoted-file.js";
+import { loadDifference } from "../service/consistency-check/difference-files.js";
 import { Cursors } from "../service/cursors/cursors.js";
 import { GroupResets } from "../service/kafka/group-resets.js";
 import { Groups } from "../service/kafka/groups.js";
@@ -197,7 +197,7 @@ export const peerMessageBytesMax = appendBytesMax({ maxRecordBytes: recordBytesL
 /** What `NodeCore.open` has made or read beside the replica. */
 interface Opened extends Pick<NodeCore, "roundTrips" | "bucket"> {
   readonly votes: VoteRefusals;
-  readonly outvoted: Difference | undefined;
+  readonly saved: Record<"outvoted" | "disputed", Difference | undefined>;
 }
 
 export class NodeCore {
@@ -269,8 +269,11 @@ export class NodeCore {
     try {
       checkCluster(replica, parts.directory.identity.clusterId);
       await parts.directory.noteLog();
-      const outvoted = await loadOutvoted(parts.directory);
-      return new NodeCore(parts, replica, { votes, roundTrips, bucket, outvoted });
+      const saved = {
+        outvoted: await loadDifference(parts.directory, "outvoted.json"),
+        disputed: await loadDifference(parts.directory, "disputed.json"),
+      };
+      return new NodeCore(parts, replica, { votes, roundTrips, bucket, saved });
     } catch (error) {
       await replica.close();
       throw error;
@@ -280,7 +283,7 @@ export class NodeCore {
   private constructor(
     parts: NodeCoreParts,
     replica: Replica,
-    { votes, roundTrips, bucket, outvoted }: Opened,
+    { votes, roundTrips, bucket, saved }: Opened,
   ) {
     this.bucket = bucket;
     this.#parts = parts;
@@ -310,7 +313,7 @@ export class NodeCore {
     this.tickets = new Tickets(replica);
     this.history = new MembershipHistory(parts.clock.wallNow());
     this.catchUp = this.#openCatchUp();
-    this.consistencyCheck = this.#openConsistencyCheck(outvoted);
+    this.consistencyCheck = this.#openConsistencyCheck(saved);
     this.cluster = this.#openCluster(votes);
     const otherLeader = (): LeaderHint | undefined =>
       replica.isLeader ? undefined : leaderHint(replica);
@@ -466,11 +469,11 @@ export class NodeCore {
     });
   }
 
-  #openConsistencyCheck(outvoted: Difference | undefined): ConsistencyCheck {
+  #openConsistencyCheck(saved: Opened["saved"]): ConsistencyCheck {
     const { replica, catchUp } = this;
     const { signal } = this.#stopping;
     const intervalMs = this.#parts.limits?.compareMs ?? compareMs;
-    return new ConsistencyCheck({ ...this.#parts, replica, catchUp, signal, intervalMs, outvoted });
+    return new ConsistencyCheck({ ...this.#parts, replica, catchUp, signal, intervalMs, ...saved });
   }
 
   /** Undefined if the scrub is off. */

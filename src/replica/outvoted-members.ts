@@ -11,6 +11,14 @@ export class OutvotedMembers {
   readonly #onStop: () => void;
   readonly #outvotedIds = new Set<NodeId>();
   #isOutvoted = false;
+  /**
+   * Must be awaited before this node's state is copied to a member or a backup. It rejects with
+   * ProglogError `unavailable` if the state differs from another member's. The consistency check
+   * sets it.
+   *
+   * @param laggingBelow The members below this index wait for a snapshot, and aren't compared.
+   */
+  checkSource: (laggingBelow?: number) => Promise<void> = async () => undefined;
 
   constructor(onStop: () => void) {
     this.#onStop = onStop;

@@ -188,6 +188,11 @@ export class Replica {
     return this.#loop.keptStates;
   }
 
+  /** Set once a leader has committed another entry at an index that this node has committed. */
+  get lostIndex(): number | undefined {
+    return this.#loop.lostIndex;
+  }
+
   /** The number of snapshots that this process has installed. */
   get snapshotCount(): number {
     return this.#loop.snapshotCount;
@@ -203,6 +208,7 @@ export class Replica {
     this.outvotedMembers.check();
     // A node that hasn't applied `indexMin` has no checkpoint that helps the peer.
     const canServe = this.appliedIndex >= request.indexMin;
+    if (canServe) await this.outvotedMembers.checkSource(request.isWhole ? 0 : request.indexMin);
     const checkpoint = canServe
       ? await this.#loop.checkpointer.atLeast(request.indexMin)
       : undefined;

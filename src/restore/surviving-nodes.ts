@@ -9,8 +9,8 @@ import type { Clock } from "../common/clock.js";
 import { parseJson } from "../common/text/parse-json.js";
 import type { Configuration, Member } from "../raft/index.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
-import { loadOutvoted } from "../service/consistency-check/outvoted-file.js";
-import type { OwnDirectory } from "../service/consistency-check/outvoted-file.js";
+import { loadDifference } from "../service/consistency-check/difference-files.js";
+import type { OwnDirectory } from "../service/consistency-check/difference-files.js";
 import { emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../storage/damage.js";
 import type { Disk } from "../storage/disk/disk.js";
@@ -132,7 +132,9 @@ export async function nodeReportOf(
 }
 
 async function outvotedOf(directory: OwnDirectory): Promise<Pick<NodeReport, "isOutvoted">> {
-  return (await loadOutvoted(directory)) === undefined ? {} : { isOutvoted: true };
+  return (await loadDifference(directory, "outvoted.json")) === undefined
+    ? {}
+    : { isOutvoted: true };
 }
 
 function nameAndRoleIn(

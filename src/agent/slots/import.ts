@@ -30,7 +30,8 @@ import { copyTree } from "./copy-tree.js";
 import type { HeldSlot, Volume } from "./volume.js";
 
 /** A node's files, apart from its identity and its lock. A volume may have others too. */
-const nodeNames = /^(?:raft|logs?|keys|times|checkpoint|incoming|wiped|scrub|outvoted|damaged)\b/;
+const nodeNames =
+  /^(?:raft|logs?|keys|times|checkpoint|incoming|wiped|scrub|outvoted|disputed|damaged)\b/;
 /** Has the name of the slot and the id of the cluster, from step 2 until step 4 is done. */
 const noteFile = "moving";
 const raftDirectory = raftLogDefaults.directory;

@@ -374,6 +374,7 @@ export class BucketLeaderWork {
   async #upload(): Promise<void> {
     const { access } = this.#parts;
     if (keepMsOf(this.#parts) > 0) await this.journal.start();
+    await this.#parts.replica.outvotedMembers.checkSource();
     const isBaseDue = this.#isBaseDue();
     if (isBaseDue && !this.#hasSealed) await sealLarge(this.#parts);
     this.#hasSealed = isBaseDue;

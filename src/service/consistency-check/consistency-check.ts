@@ -5,12 +5,14 @@
  * snapshot, and when another member has found a difference. It also does so every few minutes while
  * entries are applied, unless another member's comparison has included it.
  *
- * Invariants: a node stops serving only because of a comparison that it has made itself. It never
+ * Invariants: a node stops serving only because of a difference that it has found itself. It never
  * starts again by itself, even if the tables come to agree, because its records may still differ.
+ * A node that is known to differ, without a majority on its side, lets nobody copy its state.
  */
 import type { StateAnswer, StateRequest } from "../../common/api/comparison.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
 import type { Task } from "../../replica/background.js";
@@ -19,13 +21,20 @@ import type { StateDigest } from "../../state-machine/state-digest.js";
 import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { CatchUp } from "../cluster/catch-up.js";
 import type { PeerCalls } from "../peer-calls.js";
-import { waitFor } from "../waiting.js";
+import { waitFor, waitForCall } from "../waiting.js";
 import { collectChecksums, membersOf } from "./collect-checksums.js";
 import type { ChecksumRound, MemberAnswer } from "./collect-checksums.js";
-import { differing, groupByAgreement, isMajority, outvotedIn } from "./difference.js";
+import { saveDifference } from "./difference-files.js";
+import type { DifferenceFile, OwnDirectory } from "./difference-files.js";
+import {
+  differing,
+  groupByAgreement,
+  isDisputed,
+  isMajority,
+  lostEntriesAdvice,
+  outvotedIn,
+} from "./difference.js";
 import type { Difference } from "./difference.js";
-import { saveOutvoted } from "./outvoted-file.js";
-import type { OwnDirectory } from "./outvoted-file.js";
 
 export interface ConsistencyCheckParts {
   readonly replica: Replica;
@@ -37,14 +46,17 @@ export interface ConsistencyCheckParts {
   readonly signal: AbortSignal;
   /** The time between two comparisons. */
   readonly intervalMs: number;
-  /** What `loadOutvoted` has found. */
+  /** What the node had saved before it started (difference-files.ts). */
   readonly outvoted: Difference | undefined;
+  readonly disputed: Difference | undefined;
 }
 
 /** How often a node checks whether a comparison is due. */
 const checkMs = 1000;
 /** How long an answer waits for checksums that are being worked out. The caller asks again. */
 const digestWaitMs = 200;
+/** How long a source waits until it has caught up, and so can be compared. */
+const catchUpWaitMs = 1000;
 const handOverPauseMs = 100;
 const namedLogsMax = 5;
 const plainRequest = { index: 0, wantsTables: false, wantsLogs: false, isAlarm: false };
@@ -54,7 +66,7 @@ export class ConsistencyCheck {
   readonly #task: Task;
   /** The difference for which this node has stopped serving. */
   #outvoted: Difference | undefined;
-  #isSaved: boolean;
+  readonly #savedFiles = new Set<DifferenceFile>();
   #found: Difference | undefined;
   /** The members that were outvoted when they last took part. */
   readonly #stoppedIds = new Set<string>();
@@ -62,6 +74,11 @@ export class ConsistencyCheck {
   #compared: { readonly index: number; readonly atMs: number };
   /** True if this node must make a comparison, whatever others do. */
   #isWanted = true;
+  /** True from a start, a snapshot or an alarm until this node has tried a comparison. */
+  #isInDoubt = true;
+  /** Members below this index wait for a snapshot, so a comparison doesn't wait for them. */
+  #laggingBelow = 0;
+  #checking: Promise<void> | undefined;
   #alarmCount = 0;
   #snapshotCount = 0;
   /** The backoff after a failed or inconclusive comparison, and when it ends. */
@@ -76,8 +93,12 @@ export class ConsistencyCheck {
       onFailure: ({ message }) => parts.logger.warn({ error: message }, "comparison-failed"),
     });
     this.#compared = { index: 0, atMs: parts.clock.now() };
-    this.#isSaved = parts.outvoted !== undefined;
+    this.#found = parts.disputed;
+    if (parts.disputed !== undefined) this.#savedFiles.add("disputed.json");
+    if (parts.outvoted !== undefined) this.#savedFiles.add("outvoted.json");
     if (parts.outvoted !== undefined) this.#stopServing(parts.outvoted);
+    parts.replica.outvotedMembers.checkSource = async (index) => this.#checkSource(index);
+    parts.replica.onChange(() => this.#checkLostEntries());
   }
 
   start(): void {
@@ -109,6 +130,33 @@ export class ConsistencyCheck {
   /** True if this node knows of a difference, or of a member that has stopped because of one. */
   get #isWatching(): boolean {
     return this.difference !== undefined || [...this.#stoppedIds].some((id) => this.#isMember(id));
+  }
+
+  /** The difference that keeps this node from being a source of snapshots and backups. */
+  get #dispute(): Difference | undefined {
+    const { difference } = this;
+    return difference && isDisputed(difference, this.#parts.replica.status().id)
+      ? difference
+      : undefined;
+  }
+
+  /**
+   * A node in doubt is compared first, if that is possible. It may be the only source, and the
+   * cluster may need the receiver for a quorum, so doubt alone never refuses a copy.
+   */
+  async #checkSource(laggingBelow = 0): Promise<void> {
+    const { replica, catchUp, clock, signal } = this.#parts;
+    this.#laggingBelow = Math.max(this.#laggingBelow, laggingBelow);
+    this.#noteSnapshots();
+    if (this.#isInDoubt && !catchUp.isDone) {
+      const subscribe = (end: () => void): (() => void) =>
+        replica.onApplied(() => (catchUp.isDone ? end() : undefined));
+      await waitForCall(clock, subscribe, { timeoutMs: catchUpWaitMs, signal });
+    }
+    while (this.#isInDoubt && this.#isDue() && !signal.aborted) await this.#check();
+    if (this.#dispute === undefined) return;
+    const what = "This node sends no snapshot or backup, because its state differs from another's";
+    throw new ProglogError("unavailable", `${what}. See proglog status --explain.`);
   }
 
   /** Answers another member. */
@@ -148,6 +196,7 @@ export class ConsistencyCheck {
   #hurry(): void {
     this.#alarmCount += 1;
     this.#isWanted = true;
+    this.#isInDoubt = true;
     this.#retry = { pauseMs: 0, atMs: -Infinity };
   }
 
@@ -155,20 +204,60 @@ export class ConsistencyCheck {
     this.#compared = { index, atMs: this.#parts.clock.now() };
   }
 
+  #noteSnapshots(): void {
+    const { snapshotCount } = this.#parts.replica;
+    if (this.#snapshotCount !== snapshotCount) this.#hurry();
+    this.#snapshotCount = snapshotCount;
+  }
+
+  /** Makes a comparison if one is due, or joins the one in progress. Never rejects. */
   async #check(): Promise<void> {
-    const { replica } = this.#parts;
-    if (this.#snapshotCount !== replica.snapshotCount) this.#hurry();
-    this.#snapshotCount = replica.snapshotCount;
+    await (this.#checking ??= this.#checkOnce().finally(() => (this.#checking = undefined)));
+  }
+
+  async #checkOnce(): Promise<void> {
+    this.#noteSnapshots();
     this.#task.forget(() => this.#members().length < 2);
-    if (!this.#isDue()) return;
     try {
-      await this.#compare();
-      this.#task.succeeded("comparison");
+      const isDue = this.#isDue();
+      if (isDue) await this.#compare();
+      await this.#saveFiles();
+      if (isDue) this.#task.succeeded("comparison");
     } catch (error) {
       // The periodic checks continue during the backoff, because an alarm cancels it.
       this.#task.failed(error, "comparison");
       this.#retryLater();
     }
+  }
+
+  async #saveFiles(): Promise<void> {
+    const wanted = [
+      ["outvoted.json", this.#outvoted],
+      ["disputed.json", this.#outvoted === undefined ? this.#dispute : undefined],
+    ] as const;
+    for (const [name, difference] of wanted) {
+      if (this.#savedFiles.has(name) === (difference !== undefined)) continue;
+      await saveDifference(this.#parts.directory, name, difference);
+      if (difference === undefined) this.#savedFiles.delete(name);
+      else this.#savedFiles.add(name);
+    }
+  }
+
+  /** The others have elected a leader that lacks entries which this node has committed. */
+  #checkLostEntries(): void {
+    const { replica, logger } = this.#parts;
+    const { lostIndex: index } = replica;
+    if (index === undefined || this.#outvoted !== undefined) return;
+    const { id: own, leaderId } = replica.status();
+    const sides = [leaderId, own].map((id) =>
+      this.#members().flatMap((member) =>
+        member.id === id ? [{ id: member.id, name: member.name }] : [],
+      ),
+    );
+    logger.error({ index, advice: lostEntriesAdvice }, "committed-entries-lost");
+    const parts = ["the committed entries"];
+    this.#stopServing({ index, parts, sides, verdict: "outvoted", hasLostEntries: true });
+    void this.#check();
   }
 
   #isDue(): boolean {
@@ -190,7 +279,7 @@ export class ConsistencyCheck {
   }
 
   async #compare(): Promise<void> {
-    const { replica, directory } = this.#parts;
+    const { replica } = this.#parts;
     const alarmCount = this.#alarmCount;
     const lastIndex = (): number => replica.status().lastIndex;
     const found = await collectChecksums(
@@ -199,10 +288,7 @@ export class ConsistencyCheck {
     );
     this.#parts.signal.throwIfAborted();
     if (found !== undefined) await this.#judge(found);
-    if (this.#outvoted !== undefined && !this.#isSaved) {
-      await saveOutvoted(directory, this.#outvoted);
-      this.#isSaved = true;
-    }
+    if (alarmCount === this.#alarmCount) this.#isInDoubt = false;
     if (found === undefined || !this.#isConclusive(found)) this.#retryLater();
     // An alarm during the comparison may be about a later entry.
     else if (alarmCount === this.#alarmCount) {
@@ -286,7 +372,7 @@ export class ConsistencyCheck {
     return (addresses.heard(id)?.format ?? formats.applied) === formatVersionMax;
   }
 
-  /** Leaves out members that don't answer, or run another release. Never rejects. */
+  /** Leaves out members that don't answer, lag, or run another release. Never rejects. */
   readonly #ask = async (
     members: readonly Member[],
     wanted: Partial<StateRequest>,
@@ -300,7 +386,9 @@ export class ConsistencyCheck {
           : peers.call(replica.addresses.current(member).rpcAddr, "compareState", request);
       const answer = await asking.catch(() => undefined);
       const isMeant = answer?.id === member.id && answer.clusterId === replica.state.clusterId;
-      return isMeant && answer.format === formatVersionMax ? [{ ...answer, member }] : [];
+      const isComparable =
+        isMeant && answer.format === formatVersionMax && answer.appliedIndex >= this.#laggingBelow;
+      return isComparable ? [{ ...answer, member }] : [];
     };
     return (await Promise.all(members.map(ask))).flat();
   };

@@ -20,7 +20,13 @@ export interface Difference {
   readonly sides: readonly (readonly NamedMember[])[];
   /** With `outvoted`, all sides but the first stop serving. Otherwise, it says why nobody does. */
   readonly verdict: "outvoted" | "no-majority" | "mixed-releases";
+  /** True if the others lack entries up to `index` that the last side has committed. */
+  readonly hasLostEntries?: boolean;
 }
+
+export const lostEntriesAdvice =
+  "Keep this node's data directory, which may have the only copy of acknowledged records. Follow " +
+  "the steps in docs/operate/damage.md#the-cluster-has-lost-entries.";
 
 /** Groups the members that agree, the largest group first. */
 export function groupByAgreement(answers: readonly MemberAnswer[]): MemberAnswer[][] {
@@ -51,6 +57,12 @@ export function isMajority(
 ): boolean {
   const counts = (id: string): boolean => side.some((one) => one.id === id && !one.isOutvoted);
   return hasQuorum(voters, counts) && hasQuorum([...voters, ...learners], counts);
+}
+
+/** True if a member's state differs from another's, and no majority says that it's right. */
+export function isDisputed({ verdict, sides }: Difference, id: string): boolean {
+  const unproven = verdict === "outvoted" ? sides.slice(1) : sides;
+  return unproven.flat().some((member) => member.id === id);
 }
 
 export function outvotedIn({ verdict, sides }: Difference): NamedMember[] {

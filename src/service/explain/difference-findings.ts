@@ -4,7 +4,7 @@
  * (replica/repair/scrub.ts).
  */
 import type { SegmentMismatch } from "../../replica/repair/scrub.js";
-import { outvotedIn } from "../consistency-check/difference.js";
+import { lostEntriesAdvice, outvotedIn } from "../consistency-check/difference.js";
 import type { Difference } from "../consistency-check/difference.js";
 import { joined } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
@@ -40,15 +40,23 @@ function explainState(difference: Difference): Finding[] {
     detail: `${what} ${effect}`,
     action: `Delete nothing yet, because either side may be right. Follow the steps in ${page}.`,
   });
+  if (difference.hasLostEntries === true) {
+    return outvotedIn(difference).map((one) => ({
+      ...finding(one, ""),
+      detail:
+        `${one.name} has committed entries that the leader lacks, at entry ${index} or before. ` +
+        "It keeps them, so it stops serving and stores no new entries.",
+      action: lostEntriesAdvice.replace("this node", one.name),
+    }));
+  }
   if (verdict === "outvoted") {
     return outvotedIn(difference).map((one) =>
       finding(one, `${one.name} is outvoted, so it stops serving. It still votes.`),
     );
   }
   const why = verdict === "no-majority" ? "No side has a majority" : "Their releases differ";
-  return [
-    finding(null, `${why}, so no member is stopped, and results depend on which node you ask.`),
-  ];
+  const effect = `${why}, so no member is stopped, and results depend on which node you ask.`;
+  return [finding(null, `${effect} These members send no snapshots or backups.`)];
 }
 
 function explainSegment(

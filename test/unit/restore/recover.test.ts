@@ -21,7 +21,7 @@ import {
   parseNodeReports,
 } from "../../../src/restore/surviving-nodes.js";
 import type { NodeReport } from "../../../src/restore/surviving-nodes.js";
-import { saveOutvoted } from "../../../src/service/consistency-check/outvoted-file.js";
+import { saveDifference } from "../../../src/service/consistency-check/difference-files.js";
 import { encodeCommand } from "../../../src/state-machine/command.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../src/storage/damage.js";
@@ -558,7 +558,12 @@ describe("a node report", () => {
         "it's a node's",
       );
     const plain = await look();
-    await saveOutvoted({ disk, identity }, { index: 1, parts: [], sides: [], verdict: "outvoted" });
+    await saveDifference({ disk, identity }, "outvoted.json", {
+      index: 1,
+      parts: [],
+      sides: [],
+      verdict: "outvoted",
+    });
     const outvoted = await look();
     expect(compare([outvoted, plain]).best).toBe(plain);
     expect(verdictLines(compare([outvoted])).join()).toContain("was outvoted");

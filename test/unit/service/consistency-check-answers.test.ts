@@ -5,7 +5,7 @@ import type { StateRequest } from "../../../src/common/api/comparison.js";
 import { silentLogger } from "../../../src/observability/logger.js";
 import { ConsistencyCheck } from "../../../src/service/consistency-check/consistency-check.js";
 import type { ConsistencyCheckParts } from "../../../src/service/consistency-check/consistency-check.js";
-import { loadOutvoted } from "../../../src/service/consistency-check/outvoted-file.js";
+import { loadDifference } from "../../../src/service/consistency-check/difference-files.js";
 import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import { replaceFile } from "../../../src/storage/disk/disk.js";
 import { manualClock, quickDisk } from "../storage/simulated.js";
@@ -72,9 +72,9 @@ test.each([
   await check();
   expect(outvotedMembers.stop).toHaveBeenCalledTimes(Number(isStopped));
   expect(consistencyCheck.isUndisputed).toBe(false);
-  expect(await loadOutvoted({ disk: disk.crash("lose-unsynced"), identity })).toEqual(
-    isStopped ? consistencyCheck.difference : undefined,
-  );
+  expect(
+    await loadDifference({ disk: disk.crash("lose-unsynced"), identity }, "outvoted.json"),
+  ).toEqual(isStopped ? consistencyCheck.difference : undefined);
 });
 
 test.each([
@@ -125,15 +125,17 @@ test("the verdict is saved after a failed write, and counts only for this node",
   const { disk, check } = start({ b: other, c: other });
   disk.onCall = () => "io";
   await check();
-  await expect(loadOutvoted({ disk, identity })).rejects.toThrow();
+  await expect(loadDifference({ disk, identity }, "outvoted.json")).rejects.toThrow();
   disk.onCall = () => "ok";
   await check();
-  expect(await loadOutvoted({ disk, identity })).toMatchObject({ index: 5 });
+  expect(await loadDifference({ disk, identity }, "outvoted.json")).toMatchObject({ index: 5 });
   for (const ids of [{ nodeId: "x" }, { clusterId: "x" }]) {
-    expect(await loadOutvoted({ disk, identity: { ...identity, ...ids } })).toBeUndefined();
+    expect(
+      await loadDifference({ disk, identity: { ...identity, ...ids } }, "outvoted.json"),
+    ).toBeUndefined();
   }
   for (const text of ["{", "null", JSON.stringify({ ...identity, parts: [], sides: [1] })]) {
     await replaceFile(disk, "outvoted.json", Buffer.from(text));
-    expect(await loadOutvoted({ disk, identity })).toBeUndefined();
+    expect(await loadDifference({ disk, identity }, "outvoted.json")).toBeUndefined();
   }
 });

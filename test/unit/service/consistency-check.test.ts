@@ -6,8 +6,10 @@ import { expect, onTestFinished, test } from "vitest";
 import type { NodeCore } from "../../../src/agent/node-core.js";
 import { present } from "../../../src/common/assert.js";
 import { ProglogError } from "../../../src/common/errors.js";
+import { decodeBatch } from "../../../src/common/record.js";
 import type { CursorTable } from "../../../src/state-machine/cursors/table.js";
 import type { LogTable } from "../../../src/state-machine/log-table.js";
+import { readWholeFile, replaceFile } from "../../../src/storage/disk/disk.js";
 import type { Disk } from "../../../src/storage/disk/disk.js";
 import { TestCluster } from "../../../src/testing/index.js";
 import type { TestNode } from "../../../src/testing/index.js";
@@ -232,4 +234,109 @@ test("members find a common entry under constant load, and write nothing when id
   await cluster.advance(5 * compareMs);
   expect([...compared(), replica.status().lastIndex]).toEqual(Array(4).fill(lastIndex));
   expect(await findings()).toEqual([]);
+});
+
+/** n2 differs from the leader n1, while n3 is away for so long that it needs a snapshot. */
+async function startDisputed(intervalMs = compareMs) {
+  const started = await start(3, intervalMs);
+  const { cluster, orders } = started;
+  await cluster.node("n3").stop();
+  for (let count = 0; count < 8; count += 1) await orders.produce(Buffer.alloc(600_000));
+  await cluster.settle();
+  addCursor(cluster.node("n2"));
+  const cursorCounts = (): number[] =>
+    cluster.nodes.map((node) => coreOf(node).replica.state.cursors.size);
+  return { ...started, cursorCounts, away: cluster.node("n3") };
+}
+
+test("members that differ without a majority send no snapshot or backup", async () => {
+  const { cluster, away, leader, follower, compare, stopped, findings, run } =
+    await startDisputed();
+  await compare();
+  await away.restart();
+  await compare();
+  expect([stopped(), coreOf(away).replica.snapshotCount]).toEqual([[], 0]);
+  expect((await findings())[0]?.detail).toContain("send no snapshots or backups");
+  const refusal = "sends no snapshot or backup";
+  const backUp = async (node: TestNode): Promise<unknown> =>
+    run(coreOf(node).snapshots.send({ indexMin: 0, held: [], isWhole: true }).next());
+  await expect(backUp(leader)).rejects.toThrow(refusal);
+
+  // A restart doesn't make a member forget, even if the other side is gone.
+  leader.crash();
+  await follower.restart();
+  await cluster.advance(3 * compareMs);
+  await expect(backUp(follower)).rejects.toThrow(refusal);
+  expect(coreOf(away).replica.snapshotCount).toBe(0);
+});
+
+test("a member that has just started is compared before it sends a snapshot", async () => {
+  const { cluster, away, follower, orders, stopped } = await startDisputed(3_600_000);
+  await orders.produce("for the checkpoint");
+  await cluster.settle();
+  await follower.stop();
+  await Promise.all([follower.restart(), away.restart()]);
+  cluster.network({});
+  await cluster.advance(10_000);
+  expect([stopped(), coreOf(away).replica.snapshotCount]).toEqual([[], 0]);
+});
+
+test("an operator can name the right side, whose state then reaches the others", async () => {
+  const { cluster, disks, away, leader, follower, compare, stopped, cursorCounts, run } =
+    await startDisputed();
+  await compare();
+  await away.restart();
+  await follower.stop();
+  await run(present(disks.get(leader.life?.self.id ?? ""), "a disk").remove("disputed.json"));
+  await leader.restart();
+  await cluster.until(() => coreOf(away).replica.snapshotCount === 1);
+  await follower.restart();
+  await compare();
+  expect([stopped(), cursorCounts()]).toEqual([[follower.name], [0, 1, 0]]);
+});
+
+test("a dispute ends once the states agree again, and its file goes", async () => {
+  const { disks, leader, compare, run } = await startDisputed();
+  await compare();
+  const names = async () => run(present(disks.get(leader.life?.self.id ?? ""), "a disk").list(""));
+  expect(await names()).toContain("disputed.json");
+  addCursor(leader);
+  await compare();
+  expect(await names()).not.toContain("disputed.json");
+});
+
+test("a member keeps committed entries that the others have lost, and says what to do", async () => {
+  const { cluster, disks, orders, leader, follower, findings, stopped, run } = await start();
+  const disk = present(disks.get(follower.life?.self.id ?? ""), "it has a disk");
+  await cluster.node("n3").stop();
+  const names = await run(disk.list("raft"));
+  const olderCopies = await Promise.all(
+    names.map(async (name) => run(readWholeFile(disk, `raft/${name}`))),
+  );
+  const { offset } = await orders.produce("the payment");
+  // The follower's whole Raft log goes back in time, and then the leader is cut off.
+  for (const [at, name] of names.entries())
+    await run(replaceFile(disk, `raft/${name}`, olderCopies[at] ?? expect.unreachable()));
+  cluster.partition([leader]);
+  follower.crash();
+  await Promise.all([follower.restart(), cluster.node("n3").restart()]);
+  await cluster.until(() => ![undefined, leader].includes(cluster.leader()));
+  expect((await orders.produce("another record")).offset).toBe(offset);
+  cluster.heal();
+  await cluster.advance(3000);
+
+  for (const step of ["running", "restarted"]) {
+    expect(stopped(), step).toEqual([leader.name]);
+    const [finding] = await findings(leader);
+    expect(finding?.detail).toContain("n1 has committed entries that the leader lacks");
+    expect(finding?.action).toContain("damage.md#the-cluster-has-lost-entries");
+    const [batch] = await run(coreOf(leader).replica.logs.at(1).read(offset, 4096));
+    const [record] = decodeBatch(batch ?? expect.unreachable());
+    expect(record?.value.toString()).toBe("the payment");
+    // Neither these entries nor a snapshot may replace the payment.
+    leader.crash({ loseUnsynced: true });
+    for (let count = 0; count < 8; count += 1) await orders.produce(Buffer.alloc(600_000));
+    await leader.restart();
+    await cluster.advance(5000);
+  }
 });
