@@ -104,6 +104,15 @@ export const coreMutants: readonly Mutant[] = [
     replace: "if (!isCovered && state.log.termAt(prevIndex) === undefined) {",
   },
   {
+    name: "candidate-keeps-its-votes-after-a-snapshot",
+    rule: "R-S12",
+    why: "votes for the old log count among the snapshot's voters, and elect a second leader",
+    file: "src/raft/snapshot.ts",
+    find: 'if (state.role !== "follower" && replacesLog)',
+    replace: 'if (state.role === "leader" && replacesLog)',
+    unfairPlan: "0:30013160:0,234:30013943:4,342:30013999:4,366:30014418:4",
+  },
+  {
     name: "cut-on-every-append",
     rule: "R-R2",
     why: "a late or duplicate append cuts entries that were acknowledged",

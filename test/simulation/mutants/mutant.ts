@@ -27,6 +27,11 @@ export interface Mutant extends Edit {
   readonly family?: FamilyName;
   /** For a rare bug: the seeds that are worth a run, by the faults and limits that they plan. */
   readonly needs?: (plan: Plan) => boolean;
+  /**
+   * For a bug that only `npm run sim:core` finds: a run that shows it. `npm run test:mutants` leaves
+   * such a bug to test/unit/raft/unfair/unfair.test.ts.
+   */
+  readonly unfairPlan?: string;
   /** More edits, if one alone would have no effect or would trip an assertion. */
   readonly also?: readonly Edit[];
   /**

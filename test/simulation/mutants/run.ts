@@ -164,7 +164,10 @@ function short(message: string | undefined): string {
 async function huntAll(workshops: readonly MutantRunner[]): Promise<Kill[]> {
   const known = cachedKills();
   const wanted = options.only.split(",");
-  const chosen = mutants.filter(({ name }) => wanted.some((part) => name.includes(part)));
+  const chosen = mutants.filter(
+    ({ name, unfairPlan }) =>
+      unfairPlan === undefined && wanted.some((part) => name.includes(part)),
+  );
   const kills = new Map<Mutant, Kill>();
   const waiting = [...chosen];
   const work = async (workshop: MutantRunner): Promise<void> => {

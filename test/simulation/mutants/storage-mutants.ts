@@ -17,12 +17,31 @@ export const storageMutants: readonly Mutant[] = [
       "      sync((syncError) => {\n",
   },
   {
+    name: "mark-is-not-checked",
+    rule: "R-D10",
+    why: "damage at the end of the Raft log is taken for a torn write, and its entries are lost",
+    family: "alone",
+    file: "src/storage/raft-log/raft-log-recovery.ts",
+    find: "if (sequences.length > 0) checkMark(found, pathOf);",
+    replace: "",
+  },
+  {
+    name: "mark-covers-unsynced-frames",
+    rule: "R-D10",
+    why: "after a power cut, a torn write is taken for damage",
+    file: "src/storage/raft-log/raft-log.ts",
+    find: "    this.#position = start + bytes;\n",
+    replace:
+      "    this.#position = start + bytes;\n" +
+      "    this.#marks.noteDurable({ ...active, position: this.#position });\n",
+  },
+  {
     name: "done-when-written",
     rule: "R-P7",
     why: "an append is acknowledged while it is only in the page cache",
     file: "src/storage/raft-log/raft-log.ts",
     find:
-      "        if (syncError === undefined) this.#written(group, start + bytes);\n" +
+      "        if (syncError === undefined) this.#written(active, group, start + bytes);\n" +
       "        else this.#fail(syncError);\n",
     replace:
       "        if (syncError !== undefined) this.#fail(syncError);\n" +
