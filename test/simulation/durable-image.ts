@@ -13,7 +13,11 @@ import {
   isBodyValid,
   readHeader,
 } from "../../src/storage/frame.js";
-import { raftFileHeaderBytes, sequenceOf } from "../../src/storage/raft-log/raft-file.js";
+import {
+  raftFileHeaderBytes,
+  raftFileName,
+  sequenceOf,
+} from "../../src/storage/raft-log/raft-file.js";
 import { isLocal } from "../../src/storage/checkpoint/checkpoint.js";
 import type { LogState, NamedLogs } from "../../src/storage/checkpoint/checkpoint.js";
 import type { SegmentRef } from "../../src/storage/commit-log/segment.js";
@@ -153,6 +157,20 @@ export function provenBytes(bytes: Buffer): number {
     at += frameBytesOf(header);
   }
 }
+
+/**
+ * Returns the Raft log file that the durable mark names, and how much of it the mark covers. Damage
+ * there can't be mistaken for a torn tail either, even if it destroys all later frames.
+ */
+export function markedEnd(disk: SimulatedDisk): { path: string; bytes: number } | undefined {
+  const marks = disk.durableBytes(markPath) ?? Buffer.alloc(0);
+  const [last] = [0, 4096]
+    .flatMap((at) => readHeader(marks, at) ?? [])
+    .sort((one, other) => other.key - one.key || other.barrier - one.barrier);
+  return last && { path: `raft/${raftFileName(last.key)}`, bytes: last.barrier };
+}
+
+export const markPath = "raft/durable";
 
 function forgetFrom(
   terms: Map<number, number>,

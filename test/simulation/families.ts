@@ -4,6 +4,7 @@ import { withAdverseConditions, withBlackouts } from "./adverse-conditions.js";
 import { withBucket, withMishap } from "./bucket/plan.js";
 import { withDisasterRecoveries } from "./disaster-recovery/plan.js";
 import { withSmallDisks } from "./disk-space/plan.js";
+import { withLateAnswers } from "./late-answers.js";
 import { withLastingFaults } from "./liveness/lasting-faults.js";
 import { withAtomic } from "./model/atomic/plan.js";
 import { withCareless } from "./model/careless/plan.js";
@@ -50,6 +51,8 @@ const unchanged = (plan: Plan): Plan => plan;
 const families = {
   core: { salt: 0, steps: 14_000, extend: unchanged },
   damage: { salt: 1_000_000, steps: 14_000, extend: damagePlan },
+  alone: { salt: 27_000_000, steps: 5000, extend: alonePlan },
+  late: { salt: 28_000_000, steps: 14_000, extend: withLateAnswers },
   logs: { salt: 2_000_000, steps: 14_000, extend: logPlan },
   slow: ofModel(20_000_000, withSlowness, 10_000),
   model: ofModel(3_000_000, seldomDamaged(unchanged)),
@@ -217,6 +220,12 @@ function logPlan(plan: Plan): Plan {
   const limits = { ...plan.limits, replica, claimMs: random.pick([500, 3000]) };
   const whole = { ...plan, logs: { ...logs, clerks }, limits };
   return random.chance(0.3) ? damagePlan(whole) : whole;
+}
+
+/** A single node with damaged files, which no other node can depose. */
+function alonePlan(plan: Plan): Plan {
+  const faults = new Set([...plan.faults].filter((kind) => kind !== "usurpers"));
+  return { ...damagePlan({ ...plan, faults }), nodeCount: 1 };
 }
 
 /**

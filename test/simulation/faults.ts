@@ -927,6 +927,7 @@ export class Faults {
       if (!isDamage && !isOfTheDisk(error)) {
         this.#world.violate("assertion", `${node.name}: ${error.message}\n${error.stack ?? ""}`);
       }
+      if (isDamage) this.#world.onRefusal(node);
       // A node that hasn't joined yet has nobody to ask, so it can't replace itself.
       if (isDamage && hasNoCluster(node)) this.#damaged.add(node);
       else this.#restartLater(node);

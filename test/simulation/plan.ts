@@ -108,6 +108,8 @@ export interface Plan {
   readonly damagesFiles: boolean;
   /** What each program with the package's own client does. */
   readonly programs: readonly ProgramKind[];
+  /** True if a host's answers to its core are held back (late-answers.ts). */
+  readonly holdsAnswers?: true;
   /** Only some families have these (families.ts). */
   readonly model?: ModelPlan;
   /** The size of every disk. */

@@ -19,6 +19,7 @@ import type { FinalLog, History } from "./history/history.js";
 import { SimulatedClient } from "./programs/clients.js";
 import { Faults } from "./faults.js";
 import { Invariants } from "./invariants.js";
+import { LateAnswers } from "./late-answers.js";
 import { endure } from "./liveness/lasting-faults.js";
 import { LogInvariants } from "./log-invariants.js";
 import { Model } from "./model/model.js";
@@ -190,6 +191,7 @@ class Run {
     process.on("unhandledRejection", unhandled);
     const endWatch = this.#model?.watch();
     const endBucketWatch = this.#world.bucket?.watch();
+    const endLateAnswers = new LateAnswers(this.#world, () => this.#isFaultyPhaseOver).watch();
     try {
       this.#startNodes();
       this.#startClients();
@@ -203,6 +205,7 @@ class Run {
       if (!(error instanceof Violation)) throw error;
       this.#world.violation ??= error;
     } finally {
+      endLateAnswers?.();
       endBucketWatch?.();
       endWatch?.();
       process.removeListener("unhandledRejection", unhandled);

@@ -76,6 +76,8 @@ test("seeds with all faults, features and tiny limits pass", async () => {
   const runs = [
     ...diverse(first(200, "core"), 45),
     ...diverse(first(40, "damage"), 14),
+    ...first(8, "alone"),
+    ...first(40, "late"),
     ...diverse(first(30, "logs"), 8),
     ...first(15, "model"),
     ...first(10, "queues"),
@@ -104,5 +106,6 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     if (failure !== undefined) failures.push(failure);
   });
   expect(failures.join("\n\n")).toBe("");
+  expect(summary.unreached).toEqual([]);
   process.stdout.write(`${summary.text()}\n`);
 });

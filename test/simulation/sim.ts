@@ -96,6 +96,9 @@ async function runOne(run: SeedRun): Promise<boolean> {
   return !hasFailed;
 }
 
+/** A search of all families with this many seeds must reach every rare situation. */
+const longRunsMin = 2500;
+
 async function runAll(runs: Iterable<SeedRun>): Promise<boolean> {
   const jobs = wholeNumber("jobs", options.jobs ?? String(availableParallelism()), 1);
   const startMs = performance.now();
@@ -106,7 +109,13 @@ async function runAll(runs: Iterable<SeedRun>): Promise<boolean> {
   const cost = summary.costText(tookMs * availableParallelism());
   const took = `${(tookMs / 1000).toFixed(0)} s with ${jobs} processes`;
   process.stdout.write(`${summary.text()}\n${took}: ${cost}\n`);
-  return summary.failureCount === 0;
+  const isLong =
+    options.search !== undefined &&
+    (options.families ?? options.family) === undefined &&
+    summary.runCount >= longRunsMin;
+  const unreached = isLong ? summary.unreached : [];
+  if (unreached.length > 0) process.stdout.write(`Never reached: ${unreached.join(", ")}\n`);
+  return summary.failureCount === 0 && unreached.length === 0;
 }
 
 function* search(length: string): Generator<SeedRun, void, undefined> {

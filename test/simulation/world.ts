@@ -22,7 +22,12 @@ import { compresses } from "./plan.js";
 import type { Trace } from "./trace.js";
 import { WallClocks } from "./wall-clocks.js";
 
-const divergenceEvents = new Set(["scrub-mismatch", "members-differ", "state-outvoted"]);
+const divergenceEvents = new Set([
+  "scrub-mismatch",
+  "members-differ",
+  "state-outvoted",
+  "committed-entries-lost",
+]);
 
 /** A broken promise, which is what a run looks for. */
 export class Violation extends Error {
@@ -99,6 +104,8 @@ export class World {
   isRecovering = false;
   /** Called when a node has the records of a snapshot, but not yet its tables. */
   onInstall: (node: SimulatedNode) => void = () => undefined;
+  /** Called when a node has refused to start because of damage. */
+  onRefusal: (node: SimulatedNode) => void = () => undefined;
   electedCount = 0;
   repairedCount = 0;
   compressedCount = 0;

@@ -1,6 +1,7 @@
 /**
  * Summarizes runs: steps, virtual time, results of clients, and the number of faults of each kind.
  */
+import { isPairName, requiredPairs } from "../event-pairs.js";
 import type { SeedRun } from "../families.js";
 import type { RunReport } from "../run.js";
 import { replayCommand } from "./failure.js";
@@ -30,6 +31,11 @@ export interface SeedResult {
 
 const msPerHour = 3_600_000;
 const slowestCount = 5;
+const requiredDamages = [
+  "damaged-end",
+  "damages while a member is away",
+  "refusals of a single node",
+];
 
 export function resultOf(report: RunReport): SeedResult {
   const { plan, steps, virtualMs, injected, violation, hash } = report;
@@ -68,12 +74,24 @@ export class Summary {
     this.#runs.push(result);
   }
 
+  get runCount(): number {
+    return this.#runs.length;
+  }
+
   get steps(): number {
     return this.#sum((run) => run.steps);
   }
 
   get failureCount(): number {
     return this.#runs.filter((run) => run.failure !== undefined).length;
+  }
+
+  /** The rare situations that a long run must reach, and that these runs haven't reached. */
+  get unreached(): string[] {
+    const reached = new Set(
+      this.#runs.flatMap(({ counts, injected }) => [...counts, ...injected].map(([name]) => name)),
+    );
+    return [...requiredPairs, ...requiredDamages].filter((name) => !reached.has(name));
   }
 
   #sum(of: (run: SeedResult) => number): number {
@@ -104,7 +122,9 @@ export class Summary {
   }
 
   text(): string {
-    const counts = totals(this.#runs.flatMap((run) => run.counts));
+    const counts = totals(
+      this.#runs.flatMap((run) => run.counts).filter(([name]) => !isPairName(name)),
+    );
     const failed = this.#runs.filter((run) => run.failure !== undefined);
     return [
       `${this.#runs.length} seeds: ${totals(this.#runs.map(({ run }) => [run.family, 1]))}`,
