@@ -2,7 +2,8 @@
  * The faults on real nodes. Each one starts with three healthy voters under load, and ends with
  * its fault undone. If a majority is left, it must acknowledge appends while the fault lasts.
  */
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 
 import { linkFaults } from "../e2e/core/soak/link-faults.js";
@@ -58,6 +59,13 @@ export const realScenarios: readonly RealScenario[] = [
   { name: "cut-one-way", title: "Cut links in one direction", run: cutOneWay },
   { name: "kill-all", title: "Kill all nodes", run: killAll },
   { name: "damage-file", title: "Damage a file", checks: ["repair"], prepare: fill, run: damage },
+  {
+    name: "damage-checkpoint",
+    title: "Damage a checkpoint",
+    checks: ["repair"],
+    prepare: fill,
+    run: damageCheckpoint,
+  },
   { name: "replace-member", title: "Add and remove a member", run: replaceMember },
 ];
 
@@ -186,6 +194,31 @@ async function damage({ workload, chance, leader, note }: Scene): Promise<string
   }
   note("repaired");
   return `Flipped a bit in a segment file of the leader ${leader.name}, and read the whole log`;
+}
+
+async function damageCheckpoint(scene: Scene): Promise<string> {
+  const { linked, chance, leader, down, note } = scene;
+  const { id } = await memberOf(linked.cluster, leader.name);
+  note(`stop ${leader.name}`);
+  down.add(leader);
+  await leader.terminate();
+  const directory = join(leader.dataDir, "checkpoint");
+  const [name = ""] = (await readdir(directory)).filter((file) => file.endsWith(".log"));
+  // Damage to the last checkpoint would only make the node start from the one before it.
+  await flipBit(join(directory, name), chance.between(0, 0.2));
+  await endure(scene);
+  note(`restart ${leader.name}`);
+  restart(scene, leader);
+  try {
+    await until(`${leader.name} to vote as a new member`, async () => {
+      const { id: newId, voter } = await memberOf(linked.cluster, leader.name);
+      return (voter && newId !== id) || undefined;
+    });
+  } catch (error) {
+    throw new Breach("repair", (error as Error).message);
+  }
+  note("repaired");
+  return `Stopped the leader ${leader.name}, flipped a bit in its checkpoint, and started it`;
 }
 
 async function replaceMember({ linked, watch, leader, down, note }: Scene): Promise<string> {

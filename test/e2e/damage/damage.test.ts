@@ -45,8 +45,8 @@ function filesOf({ dataDir }: NodeProcess): string[] {
 /**
  * Damages one file.
  *
- * The newest files of the Raft log are only cut or removed: a flipped bit in the last group that
- * was written before a crash can't be told from a torn write (docs/internals/formats.md).
+ * The newest files of the Raft log are only cut or removed: a flipped bit in what was
+ * written just before a crash can't be told from a torn write (docs/internals/formats.md).
  */
 async function damage(node: NodeProcess, random: SeededRandom): Promise<string> {
   const name = random.pick(filesOf(node));
