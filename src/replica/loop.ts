@@ -99,8 +99,8 @@ export class ReplicaLoop {
   readonly keptStates: RetainedStates;
   /** The number of snapshots that this process has installed. */
   snapshotCount = 0;
-  /** The first index at which this node found that the cluster has lost a committed entry. */
-  lostIndex: number | undefined;
+  /** Called for each effect `committedLost`. */
+  onCommittedLost: (index: number) => void = () => undefined;
   readonly diskWatch: DiskWatch;
   readonly slowDisk: SlowDiskDetector;
   readonly clockWatch: ClockWatch;
@@ -385,9 +385,7 @@ export class ReplicaLoop {
   #committedLost(index: number): void {
     // Only a checkpoint tells the next start that the entry is committed, and mustn't be replaced.
     if ((this.checkpointer.saved?.appliedIndex ?? 0) < index) this.checkpointer.trimmed();
-    if (this.lostIndex !== undefined) return;
-    this.lostIndex = index;
-    for (const listener of this.changeListeners) listener();
+    this.onCommittedLost(index);
   }
 
   #persist(persist: Persist): void {

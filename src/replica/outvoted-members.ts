@@ -11,6 +11,8 @@ export class OutvotedMembers {
   readonly #onStop: () => void;
   readonly #outvotedIds = new Set<NodeId>();
   #isOutvoted = false;
+  /** Called while the leader contradicts a committed entry. The consistency check sets it. */
+  onCommittedLost: (index: number) => void = () => undefined;
   /**
    * Must be awaited before this node's state is copied to a member or a backup. It rejects with
    * ProglogError `unavailable` if the state differs from another member's. The consistency check

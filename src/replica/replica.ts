@@ -121,6 +121,7 @@ export class Replica {
     this.#parts = parts;
     this.budget = parts.budget;
     this.#loop = new ReplicaLoop(parts);
+    this.#loop.onCommittedLost = (index) => this.outvotedMembers.onCommittedLost(index);
     this.background = this.#loop.background;
     this.failed = this.#loop.failed;
     this.replicationWaits = this.#loop.replicationWaits;
@@ -186,11 +187,6 @@ export class Replica {
   /** This node's state as of certain entries, kept so that members can compare their states. */
   get keptStates(): ReplicaLoop["keptStates"] {
     return this.#loop.keptStates;
-  }
-
-  /** Set once a leader has committed another entry at an index that this node has committed. */
-  get lostIndex(): number | undefined {
-    return this.#loop.lostIndex;
   }
 
   /** The number of snapshots that this process has installed. */

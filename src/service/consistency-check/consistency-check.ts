@@ -46,7 +46,7 @@ export interface ConsistencyCheckParts {
   readonly signal: AbortSignal;
   /** The time between two comparisons. */
   readonly intervalMs: number;
-  /** What the node had saved before it started (difference-files.ts). */
+  /** The differences that the node saved before it started (difference-files.ts). */
   readonly outvoted: Difference | undefined;
   readonly disputed: Difference | undefined;
 }
@@ -98,7 +98,7 @@ export class ConsistencyCheck {
     if (parts.outvoted !== undefined) this.#savedFiles.add("outvoted.json");
     if (parts.outvoted !== undefined) this.#stopServing(parts.outvoted);
     parts.replica.outvotedMembers.checkSource = async (index) => this.#checkSource(index);
-    parts.replica.onChange(() => this.#checkLostEntries());
+    parts.replica.outvotedMembers.onCommittedLost = (index) => this.#keepLostEntries(index);
   }
 
   start(): void {
@@ -244,10 +244,9 @@ export class ConsistencyCheck {
   }
 
   /** The others have elected a leader that lacks entries which this node has committed. */
-  #checkLostEntries(): void {
+  #keepLostEntries(index: number): void {
     const { replica, logger } = this.#parts;
-    const { lostIndex: index } = replica;
-    if (index === undefined || this.#outvoted !== undefined) return;
+    if (this.#outvoted !== undefined) return;
     const { id: own, leaderId } = replica.status();
     const sides = [leaderId, own].map((id) =>
       this.#members().flatMap((member) =>

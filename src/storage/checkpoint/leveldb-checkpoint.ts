@@ -36,7 +36,7 @@ const comparedRowsMax = 1000;
 
 type Turns = Pick<Clock, "defer">;
 
-/** What the files of a database have. */
+/** The contents of a database, as read from its files. */
 interface Found {
   readonly exists: boolean;
   readonly checkpoint: Checkpoint | undefined;
@@ -84,7 +84,7 @@ export class LevelDbCheckpointStore implements CheckpointStore {
   readonly #path: string;
   readonly #clock: Turns | undefined;
   #level: Level | undefined;
-  /** What the database had when it was opened, until the next save. */
+  /** The contents when the database was opened, until the next save. */
   #found: Found | undefined;
   /** The lists of the last save since then. */
   #saved: readonly RowList[] = [];

@@ -33,7 +33,7 @@ export interface Mark {
 }
 
 export interface FoundMark extends Mark {
-  /** Which of the two frames has it. */
+  /** The number of its frame in the file: 0 or 1. */
   readonly slot: number;
 }
 

@@ -236,7 +236,7 @@ test("members find a common entry under constant load, and write nothing when id
   expect(await findings()).toEqual([]);
 });
 
-/** n2 differs from the leader n1, while n3 is away for so long that it needs a snapshot. */
+/** n2 differs from the leader n1, while n3 is away until it needs a snapshot. */
 async function startDisputed(intervalMs = compareMs) {
   const started = await start(3, intervalMs);
   const { cluster, orders } = started;

@@ -1,5 +1,5 @@
 /**
- * What an unfair run has committed and elected so far, and the checks of Raft's safety against it.
+ * The entries and leaders of an unfair run so far, and the checks of Raft's safety against them.
  *
  * A log is an array by index, which includes its compacted part. Entries are compared by identity.
  */

@@ -22,7 +22,7 @@ export const roles = ["follower", "preCandidate", "candidate", "leader"] as cons
 export const lanes = ["in", "out", "clock", "disk", "apply", "load", "fetch"] as const;
 type Lane = (typeof lanes)[number];
 
-/** What a host needs from its run. */
+/** The parts of a run that a host uses. */
 export interface Surroundings {
   readonly scheduler: Scheduler;
   readonly history: History;
@@ -42,7 +42,7 @@ interface Disk {
   checkpointIndex: number;
 }
 
-/** What a crash loses. */
+/** The state that a crash loses. */
 class Process {
   readonly core: Raft;
   log: Log;

@@ -218,3 +218,13 @@ test("an operator's task fails if it can't have its effect", async () => {
   await round();
   await expect(node.task({ action: "expire", index })).rejects.toThrow("Nothing was deleted");
 });
+
+test("a leader whose state is disputed writes no base", async () => {
+  const { node, round, replica, state } = await start();
+  await round();
+  const { bases } = state();
+  await node.task({ action: "base", index: 0 });
+  replica.outvotedMembers.checkSource = async () => Promise.reject(new Error("it differs"));
+  await expect(round()).rejects.toThrow("it differs");
+  expect(state().bases).toEqual(bases);
+});

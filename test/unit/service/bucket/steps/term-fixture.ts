@@ -188,6 +188,7 @@ export async function startTerm(given: Given = {}) {
     formats: { applied: given.format ?? formatVersionMax },
     budget: { lane: () => lane },
     disk: { isLow: false },
+    outvotedMembers: { checkSource: async (): Promise<void> => undefined },
     nowMs: () => clock.now(),
     onApplied: () => () => undefined,
     checkpoint: async (): Promise<Checkpoint | undefined> => ({
