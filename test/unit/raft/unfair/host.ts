@@ -146,26 +146,26 @@ export class Host {
         else process.held.push(effect);
         return;
       case "persist":
-        return this.#persist(process, effect);
+        return void this.#persist(process, effect);
       case "apply":
-        return this.#commit(process, effect.to);
+        return void this.#commit(process, effect.to);
       case "fetchSnapshot":
-        return this.#fetch(process, effect.index);
+        return void this.#fetch(process, effect.index);
       case "load":
-        return this.#load(effect);
+        return void this.#load(effect);
       case "stateChanged":
-        return this.#stateChanged(process);
+        return void this.#stateChanged(process);
       case "configured":
         process.voters = effect.configuration.voters;
         return;
       case "readReady":
         process.lastReadIndex = effect.index;
         check(effect.index >= (process.reads.get(effect.readId) ?? 0), "I13 a read is current");
-        return check(process.reads.delete(effect.readId), "a read has one answer");
+        return void check(process.reads.delete(effect.readId), "a read has one answer");
       case "readRejected":
-        return check(process.reads.delete(effect.readId), "a read has one answer");
+        return void check(process.reads.delete(effect.readId), "a read has one answer");
       case "committedLost":
-        return check(false, "no committed entry is reported as lost");
+        return void check(false, "no committed entry is reported as lost");
       default:
     }
   }
@@ -267,7 +267,7 @@ export class Host {
   /** Any member can be the source. Both the request and the transfer take their time. */
   #fetch(process: Process, indexMin: number): void {
     if (process.isInstalling)
-      return this.#task("fetch", () => this.step({ type: "snapshotFailed" }), 0);
+      return void this.#task("fetch", () => this.step({ type: "snapshotFailed" }), 0);
     if (process.isFetching) return;
     process.isFetching = true;
     const transfer = (): void => {
