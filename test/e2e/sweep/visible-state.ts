@@ -1,7 +1,7 @@
 /** Reads everything that a client can see of the node that sample-node.ts builds. */
 import { createHash } from "node:crypto";
 
-import type { Client } from "../../../src/index.js";
+import type { Client, ClientLog, KeysPage } from "../../../src/index.js";
 import { until } from "../../support/cluster/poll.js";
 
 /** Each part as text, or the error that reading it gave. */
@@ -26,6 +26,16 @@ async function digestOf(items: AsyncIterable<Item> | Iterable<Item>): Promise<st
     count += 1;
   }
   return `${count} items, ${hash.digest("hex").slice(0, 12)}`;
+}
+
+/** Up to 1000 keys. On a busy machine, a page ends early. */
+async function* firstKeysOf(log: ClientLog, signal: AbortSignal): AsyncGenerator<Item> {
+  let [limit, after]: [number, string | null] = [1000, ""];
+  while (limit > 0 && after !== null) {
+    const page: KeysPage<Item> = await log.listKeys({ limit, after, signal });
+    yield* page.records;
+    [limit, after] = [limit - page.records.length, page.next];
+  }
 }
 
 /** How to read each part. */
@@ -59,7 +69,7 @@ function partsOf(client: Client, signal: AbortSignal): Record<string, () => Prom
       async (name) => digestOf(client.log(name).consume(options)),
     ),
     ...each("keys of", ["people", "prices", "visits"], async (name) =>
-      digestOf((await client.log(name).listKeys({ limit: 1000, signal })).records),
+      digestOf(firstKeysOf(client.log(name), signal)),
     ),
     ...each("history of", ["erased", "person-7"], async (key) =>
       digestOf((await people.stream(key).read(options)).records),
