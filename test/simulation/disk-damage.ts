@@ -56,9 +56,15 @@ export class DiskDamage {
     const victims = this.#world.nodes.filter(({ id }) => voters.some((voter) => voter.id === id));
     const countMax = Math.floor((victims.length - 1) / 2);
     const [first, second] = this.#random.shuffled(victims);
-    if (first !== undefined && this.#world.nodes.length === 1) return void this.#damageAlone(first);
+    if (first !== undefined && this.#world.nodes.length === 1) {
+      this.#damageAlone(first);
+      return;
+    }
     if (countMax < 1 || first === undefined || second === undefined) return;
-    if (this.#random.chance(0.3)) return void this.#damageWhileAway(first, second);
+    if (this.#random.chance(0.3)) {
+      this.#damageWhileAway(first, second);
+      return;
+    }
     const count = this.#random.integer(1, countMax);
     for (const node of this.#random.shuffled(victims).slice(0, count)) this.#damage(node);
   }
@@ -194,8 +200,10 @@ export class DiskDamage {
     const { disk } = node;
     const held = disk.snapshotBytes(path) ?? Buffer.alloc(0);
     const end = markedEnd(disk);
-    if (end?.path === path && end.bytes <= held.length && this.#random.chance(0.7))
-      return void this.#spoilEnd(node, end, held.length);
+    if (end?.path === path && end.bytes <= held.length && this.#random.chance(0.7)) {
+      this.#spoilEnd(node, end, held.length);
+      return;
+    }
     const rafts = filesOf(node).filter((name) => name.endsWith(".raft"));
     const isWritten = rafts.includes(path) && rafts.indexOf(path) >= rafts.length - 2;
     const bytes = isWritten ? provenBytes(held) : held.length;

@@ -114,7 +114,10 @@ export class LateAnswers {
     const { nodes, network } = this.#world;
     const leader = this.#world.leader();
     if (this.#isOver()) return;
-    if (leader === undefined) return void this.#later(1, () => this.#begin());
+    if (leader === undefined) {
+      this.#later(1, () => this.#begin());
+      return;
+    }
     const follower = this.#random.pick(nodes.filter((other) => other !== leader));
     const node = this.#random.pick([leader, follower]);
     const usual = node === leader ? "leader" : "follower";
@@ -163,7 +166,10 @@ export class LateAnswers {
   /** Pushes a node towards the role that its events wait for. */
   #provoke(episode: Episode, triesLeft: number): void {
     if (this.#episode !== episode) return;
-    if (triesLeft === 0 || this.#isOver()) return void this.#end();
+    if (triesLeft === 0 || this.#isOver()) {
+      this.#end();
+      return;
+    }
     const { nodes, network } = this.#world;
     const { node, role } = episode;
     const others = nodes.filter((other) => other !== node);

@@ -78,8 +78,14 @@ export function casesOf(root: string, variant: string, seed: number, round: numb
         const path = join(copy, file);
         const bytes = readFileSync(path);
         const block = at - (at % blockBytes);
-        if (damage === "delete") return void rmSync(path);
-        if (damage === "older") return void writeFileSync(path, random.pick(olderOf(file)));
+        if (damage === "delete") {
+          rmSync(path);
+          return;
+        }
+        if (damage === "older") {
+          writeFileSync(path, random.pick(olderOf(file)));
+          return;
+        }
         if (damage === "flip")
           bytes.writeUInt8(bytes.readUInt8(at) ^ (1 << random.integer(0, 7)), at);
         if (damage === "zero") bytes.fill(0, block, Math.min(bytes.length, block + blockBytes));

@@ -146,26 +146,34 @@ export class Host {
         else process.held.push(effect);
         return;
       case "persist":
-        return void this.#persist(process, effect);
+        this.#persist(process, effect);
+        return;
       case "apply":
-        return void this.#commit(process, effect.to);
+        this.#commit(process, effect.to);
+        return;
       case "fetchSnapshot":
-        return void this.#fetch(process, effect.index);
+        this.#fetch(process, effect.index);
+        return;
       case "load":
-        return void this.#load(effect);
+        this.#load(effect);
+        return;
       case "stateChanged":
-        return void this.#stateChanged(process);
+        this.#stateChanged(process);
+        return;
       case "configured":
         process.voters = effect.configuration.voters;
         return;
       case "readReady":
         process.lastReadIndex = effect.index;
         check(effect.index >= (process.reads.get(effect.readId) ?? 0), "I13 a read is current");
-        return void check(process.reads.delete(effect.readId), "a read has one answer");
+        check(process.reads.delete(effect.readId), "a read has one answer");
+        return;
       case "readRejected":
-        return void check(process.reads.delete(effect.readId), "a read has one answer");
+        check(process.reads.delete(effect.readId), "a read has one answer");
+        return;
       case "committedLost":
-        return void check(false, "no committed entry is reported as lost");
+        check(false, "no committed entry is reported as lost");
+        return;
       default:
     }
   }
@@ -266,8 +274,10 @@ export class Host {
 
   /** Any member can be the source. Both the request and the transfer take their time. */
   #fetch(process: Process, indexMin: number): void {
-    if (process.isInstalling)
-      return void this.#task("fetch", () => this.step({ type: "snapshotFailed" }), 0);
+    if (process.isInstalling) {
+      this.#task("fetch", () => this.step({ type: "snapshotFailed" }), 0);
+      return;
+    }
     if (process.isFetching) return;
     process.isFetching = true;
     const transfer = (): void => {
