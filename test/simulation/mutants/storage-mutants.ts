@@ -26,16 +26,6 @@ export const storageMutants: readonly Mutant[] = [
     replace: "",
   },
   {
-    name: "mark-covers-unsynced-frames",
-    rule: "R-D10",
-    why: "after a power cut, a torn write is taken for damage",
-    file: "src/storage/raft-log/raft-log.ts",
-    find: "    this.#position = start + bytes;\n",
-    replace:
-      "    this.#position = start + bytes;\n" +
-      "    this.#marks.noteDurable({ ...active, position: this.#position });\n",
-  },
-  {
     name: "done-when-written",
     rule: "R-P7",
     why: "an append is acknowledged while it is only in the page cache",

@@ -99,6 +99,21 @@ describe("the mark", () => {
     expect(await readMark(disk.crash("lose-unsynced"), "raft")).toMatchObject({ position: end });
   });
 
+  test("doesn't cover frames whose sync hasn't ended", async () => {
+    const disk = quickDisk();
+    const opened = await openLog(disk);
+    await append(opened.log, { frames: [entry(1, 1)] });
+    disk.onCall = ({ operation, path }) =>
+      operation === "sync" && path === pathOf(1) ? { hangs: true } : "ok";
+    void append(opened.log, { frames: [entry(2, 1)] });
+    await settled();
+    await pass(opened);
+    const crashed = disk.crash("lose-unsynced");
+    crashed.onCall = () => "ok";
+    expect(await readMark(crashed, "raft")).toBeDefined();
+    expect((await openLog(crashed)).log.locations.lastIndex).toBe(1);
+  });
+
   test("covers everything after a clean stop", async () => {
     const disk = quickDisk();
     const { log } = await openLog(disk);
