@@ -179,6 +179,7 @@ function serveCluster(parts: ServingParts, standing?: KnownCluster) {
     limits,
     traceparent,
     isGateway: true,
+    isMember: (address) => members.servers.isOwnAddress(address),
   });
   const ports = { channels, clock, budget: systemBudget, random: systemRandom };
   const onLeaderLost = ({ rpcAddr }: LeaderHint): void => void peers.leaveIfSilent(rpcAddr);

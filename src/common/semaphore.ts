@@ -3,7 +3,8 @@
  * `Budget`, which refuses what exceeds its limit, it lets callers wait.
  *
  * Invariants:
- * - Callers get their permits in the order of their arrival, as soon as enough are free.
+ * - Callers get their permits as soon as enough are free. That happens in the order of their
+ *   arrival, except with `favorsNewest`.
  * - A caller that needs more than `placesMax` gets its permits when none is taken.
  * - A caller whose wait fails holds nothing.
  */
@@ -15,6 +16,12 @@ export interface SemaphoreLimits {
   readonly placesMax: number;
   /** Infinity if something else limits the number of callers. */
   readonly waitingMax: number;
+  /**
+   * True: once a caller has given up, the newest goes first, until the line is empty. In
+   * the usual order, each caller would get its turn just before it gives up too. A full line then
+   * refuses its oldest caller instead of the new one.
+   */
+  readonly favorsNewest?: boolean;
 }
 
 /** How long a caller waits, and the error that it gets then. */
@@ -27,12 +34,14 @@ export interface WaitTimeout {
 interface Waiter {
   readonly count: number;
   readonly start: () => void;
+  readonly fail: (error: Error) => void;
 }
 
 export class Semaphore {
   readonly #limits: SemaphoreLimits;
   readonly #line = new Set<Waiter>();
   #takenCount = 0;
+  #isNewestFirst = false;
 
   constructor(limits: SemaphoreLimits) {
     this.#limits = limits;
@@ -77,6 +86,7 @@ export class Semaphore {
     if (!this.tryTake(1)) await this.take(1, signal, timeout);
     let isHeld = true;
     const release = (): void => {
+      if (isHeld && signal?.aborted === true) this.#noteGivenUp();
       if (isHeld) this.give(1);
       isHeld = false;
     };
@@ -102,10 +112,10 @@ export class Semaphore {
     if (this.tryTake(count)) return;
     signal?.throwIfAborted();
     if (this.#line.size >= this.#limits.waitingMax) {
-      throw new ProglogError(
-        "overloaded",
-        "Too many requests are waiting for large responses; try again.",
-      );
+      const detail = "Too many requests are waiting for large responses; try again.";
+      const [oldest] = this.#isNewestFirst ? this.#line : [];
+      if (oldest === undefined) throw new ProglogError("overloaded", detail);
+      oldest.fail(new ProglogError("overloaded", detail));
     }
     await new Promise<void>((resolve, reject) => {
       const leave = (): void => {
@@ -119,13 +129,14 @@ export class Semaphore {
       };
       const fail = (error: Error): void => {
         leave();
+        this.#noteGivenUp();
         // The waiters behind this one may need fewer permits, and fit now.
         this.#serve();
         reject(error);
       };
       const abort = (): void => fail(signal?.reason as Error);
       const timer = timeout?.clock.setTimer(timeout.ms, () => fail(timeout.error()));
-      const waiter = { count, start };
+      const waiter = { count, start, fail };
       this.#line.add(waiter);
       const forget = signal && onAbort(signal, abort);
     });
@@ -141,15 +152,21 @@ export class Semaphore {
     this.#takenCount += count;
   }
 
+  #noteGivenUp(): void {
+    this.#isNewestFirst = this.#limits.favorsNewest === true;
+  }
+
   #fits(count: number): boolean {
     return this.#takenCount === 0 || this.#takenCount + count <= this.#limits.placesMax;
   }
 
   #serve(): void {
-    for (const { count, start } of this.#line) {
+    if (this.#isNewestFirst && this.hasWaiters && !this.#fits(1)) return;
+    for (const { count, start } of this.#isNewestFirst ? [...this.#line].reverse() : this.#line) {
       if (!this.#fits(count)) return;
       this.#takenCount += count;
       start();
     }
+    this.#isNewestFirst = false;
   }
 }

@@ -31,7 +31,7 @@ export function gatewayCall(parts: GatewayCallParts): Call<Context> {
     const passed = forwardedRequest(name, request, scope);
     if (operations[name].at === "any") {
       const answer = sendUnlessOlder(name, passed, async (...asked) => logs.ask(...asked, signal));
-      return watchForCold(answer, { clock: members.clock, beforeCold });
+      return watchForCold(answer, { members, beforeCold });
     }
     return members.onLeader(async ({ rpcAddr }) => {
       const answer = await sendUnlessOlder(name, passed, async (...asked) =>

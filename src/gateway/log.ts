@@ -98,6 +98,7 @@ interface Reading {
 }
 
 export class GatewayLog implements LogService {
+  readonly isRemote = true;
   readonly #parts: GatewayLogParts;
   readonly #reads: LogReads;
   readonly #bounds: KnownBounds;
@@ -179,7 +180,7 @@ export class GatewayLog implements LogService {
       const [traceparent] = span?.traceparents ?? [];
       const limits = { ...this.#limits(signal), traceparent };
       const answer = this.#reads.read(offset, consistency, limits);
-      const record = await watchForCold(answer, { clock: this.#parts.clock, beforeCold });
+      const record = await watchForCold(answer, { members: this.#parts.members, beforeCold });
       this.#bounds.noteEnd(offset + 1);
       return record;
     } catch (error) {
@@ -190,7 +191,7 @@ export class GatewayLog implements LogService {
   /** Reads the batches of a request. Any of them may wait for the bucket. */
   async *#batches(reader: Reading, { beforeCold }: ReadOptions): AsyncGenerator<RecordBatch, void> {
     const batches = reader.range.batches();
-    const watch = { clock: this.#parts.clock, beforeCold };
+    const watch = { members: this.#parts.members, beforeCold };
     try {
       for (let bytes = 0; ;) {
         const { done, value } = await watchForCold(batches.next(), watch, bytes);

@@ -98,6 +98,7 @@ export class GatewayMembers {
   readonly #options: GatewayMembersOptions;
   /** The latest answers, by address. An address that doesn't answer is left out. */
   readonly #answers = new Map<string, ClusterStatus>();
+  readonly #latenciesMs = new WeakMap<ClusterStatus, number>();
   readonly #asking = new Map<string, Promise<ClusterStatus>>();
   /**
    * Addresses that refuse the gateway. The value is the id of the other cluster that answers there,
@@ -174,6 +175,14 @@ export class GatewayMembers {
 
   /** True if the node at this address has answered the last status request. */
   readonly isAnswering = (address: string): boolean => this.#answers.has(address);
+
+  /** How long the quickest member took for its latest status. */
+  get statusLatencyMs(): number {
+    let leastMs = statusMsMax;
+    for (const status of this.#answers.values())
+      leastMs = Math.min(leastMs, this.#latenciesMs.get(status) ?? 0);
+    return leastMs;
+  }
 
   /** True if a member's last answer shows that it has the record; otherwise undefined (unknown). */
   holds(address: string, offset: number): true | undefined {
@@ -381,13 +390,14 @@ export class GatewayMembers {
   }
 
   async #fetchStatus(address: string): Promise<ClusterStatus> {
+    const askedMs = this.clock.now();
     try {
       // On a slow link, the answer may wait behind records.
-      const deadlineMs = this.#parts.clock.now() + 10 * statusMsMax;
-      const limits = { timeoutMs: statusMsMax, deadlineMs };
+      const limits = { timeoutMs: statusMsMax, deadlineMs: askedMs + 10 * statusMsMax };
       const status = await this.#parts.channels
         .to(address)
         .call("status", { isLocal: true }, limits);
+      this.#latenciesMs.set(status, this.clock.now() - askedMs);
       await this.#checkCluster(address, status);
       this.#onStatus(address, status);
       return status;

@@ -57,6 +57,7 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
   const reads = {
     placesMax: options.largeReadsInFlightMax,
     waitingMax: options.largeReadsWaitingMax,
+    favorsNewest: true,
   };
   const { clock, logs } = services;
   const log = logs.records(0);
@@ -73,6 +74,8 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     appendLane: services.budget.lane("http-appends"),
     /** Like `lane`, for dispatching and answering requests. Thousands may arrive at once. */
     callLane: services.budget.lane("http-calls"),
+    /** Like `callLane`, for the requests that must get through during a flood. */
+    urgentLane: services.budget.lane("urgent-calls"),
     /** Bytes of large responses that clients haven't read yet. */
     answerBytes: new Budget(options.answerBytesInFlightMax),
     /** Bytes of request bodies in memory. */

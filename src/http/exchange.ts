@@ -15,6 +15,7 @@ import type { Timer } from "../common/clock.js";
 import { noteDiscard } from "../common/discards.js";
 import { ProglogError } from "../common/errors.js";
 import { callWork } from "../common/work-budget.js";
+import type { Lane } from "../common/work-budget.js";
 import type { Span } from "../observability/tracing.js";
 import { unknownLog } from "../replica/refusals.js";
 import type { Right } from "../security/access.js";
@@ -49,6 +50,9 @@ export const largeAnswerBytes = 16 * 1024;
 const lingerBytesMax = 32 * 1024 * 1024;
 const lingerMs = 2_000;
 const appendPath = /^\/(?:[Dd]ata|logs\/[^/]+\/data|dashboard\/append)\/?$/;
+/** Health checks, and the requests of workers and cursors. They never wait behind new work. */
+const urgentPath =
+  /^\/(?:livez|readyz|logs\/[^/]+\/(?:queues\/[^/]+\/(?:take|settle)|cursors\/.+))$/;
 const bodyParameter = /(?:^|&)body(?:[=&]|$)/;
 
 interface ExchangeParts {
@@ -240,6 +244,11 @@ export class Exchange {
     return this.auth.scopeOf(needed);
   }
 
+  /** The lane in which the request is dispatched and answered. */
+  get lane(): Lane {
+    return urgentPath.test(this.path) ? this.host.urgentLane : this.host.callLane;
+  }
+
   get isHead(): boolean {
     return this.request.method === "HEAD";
   }
@@ -418,7 +427,7 @@ export class Exchange {
     } else if (this.isHead) {
       this.response.end();
     } else {
-      const turn = this.host.callLane.take(callWork);
+      const turn = this.lane.take(callWork);
       if (turn === undefined) this.response.end(payload);
       else void turn.then(() => this.response.end(payload));
     }

@@ -16,6 +16,7 @@ import { ProglogError } from "../common/errors.js";
 import { callWork } from "../common/work-budget.js";
 import type { TlsFiles } from "../wire/tls/tls-files.js";
 import { tlsByte, TlsListener } from "../wire/tls/tls-listener.js";
+import { AcceptQueue } from "./accept-queue.js";
 import { createHost } from "./exchange-host.js";
 import type { ExchangeHost, HttpServices } from "./exchange-host.js";
 import { addPosition, ClientGoneError, Exchange, stopping } from "./exchange.js";
@@ -227,6 +228,7 @@ export class HttpServer {
       this.#server.once("error", fail);
       this.#server.listen({ host, port, backlog: 4096 }, () => {
         this.#server.off("error", fail);
+        new AcceptQueue(this.#host.clock, this.#host.callLane).attach(this.#server);
         this.#server.on("error", (error) => {
           this.#host.logger.error({ error }, "http-server-error");
         });
@@ -303,13 +305,13 @@ export class HttpServer {
 
   /**
    * Passes a request to its route. If this turn of the event loop has used up its work budget, the
-   * request waits for a later turn. Requests are dispatched in the order of their arrival.
+   * request waits for a later turn. The requests of a lane are dispatched in order.
    */
   #dispatch(exchange: Exchange): Promise<void> {
     const later = async (): Promise<void> => {
       if (!exchange.isClosed && !exchange.request.destroyed) await this.#routes.dispatch(exchange);
     };
-    return this.#host.callLane.take(callWork)?.then(later) ?? this.#routes.dispatch(exchange);
+    return exchange.lane.take(callWork)?.then(later) ?? this.#routes.dispatch(exchange);
   }
 
   #track(connection: Connection, exchange: Exchange): void {

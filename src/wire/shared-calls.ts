@@ -1,6 +1,7 @@
 /**
  * Decides when the frequent operations to one node share a stream (ADR-0083). A stream costs as
- * much as a call, so only a caller whose calls succeed and follow each other closely gets one.
+ * much as a call, so only a caller whose calls succeed and follow each other closely gets one, or
+ * one that makes many calls at once.
  */
 import { Features } from "../common/api/features.js";
 import { operations, subjectOf, waitMsOf } from "../common/api/operations.js";
@@ -50,6 +51,8 @@ export interface SharedCallsParts {
 
 /** How many calls must follow each other closely. */
 const closeCountMin = 3;
+/** Beyond this many unary calls, calls wait for a stream, on which they cost the node far less. */
+const unaryMax = 8;
 /**
  * This many streams in a row without an answer count as a refusal. Behind a load balancer, a single
  * one may only have reached a node that hangs.
@@ -65,6 +68,8 @@ export class SharedCalls {
   #answeredMs = -Infinity;
   #closeCount = 0;
   #unansweredCount = 0;
+  /** The open unary calls that a stream could have carried, except those that wait on purpose. */
+  #unaryCount = 0;
 
   constructor(parts: SharedCallsParts) {
     this.#parts = parts;
@@ -119,14 +124,16 @@ export class SharedCalls {
     options.signal?.throwIfAborted();
     try {
       const stream = this.#find(isPatient);
-      const wire = stream && (await stream.ask(methodOf(path), message, options));
-      if (stream !== undefined && wire === undefined) onDeclined?.();
-      const answer =
-        wire === undefined
-          ? await unary(
-              stream ? { ...options, timeoutMs: Math.max(1, untilMs - clock.now()) } : options,
-            )
-          : decode(wire);
+      const isInCrowd = !isPatient && stream?.wasAccepted === false;
+      const wire = stream && (await stream.ask(methodOf(path), message, options, isInCrowd));
+      if (stream?.wasAccepted === true && wire === undefined) onDeclined?.();
+      let answer: T;
+      if (wire !== undefined) answer = decode(wire);
+      else {
+        const leftMs = Math.max(1, untilMs - clock.now());
+        const sent = unary(stream ? { ...options, timeoutMs: leftMs } : options);
+        answer = await (isPatient ? sent : this.#counted(sent));
+      }
       this.#answeredMs = clock.now();
       this.#stream?.noteOvertaken(untilMs - options.timeoutMs);
       return answer;
@@ -135,6 +142,18 @@ export class SharedCalls {
       // This is the usual answer for a caller that polls the end of a log.
       if (error.code === "offset-out-of-range") this.#answeredMs = clock.now();
       throw options.isForwarded === true ? withoutRefusal(error) : error;
+    }
+  }
+
+  async #counted<T>(unary: Promise<T>): Promise<T> {
+    const opened = this.#stream;
+    this.#unaryCount += 1;
+    try {
+      const answer = await unary;
+      opened?.noteBypassed();
+      return answer;
+    } finally {
+      this.#unaryCount -= 1;
     }
   }
 
@@ -150,18 +169,24 @@ export class SharedCalls {
     this.#closeCount = nowMs - this.#answeredMs < streamIdleMs ? this.#closeCount + 1 : 1;
     if (this.#clusterId !== clusterId() || this.#tokenEpoch !== tokenEpoch?.())
       this.#stream?.retire();
+    const isCrowded = this.#unaryCount >= unaryMax;
     if (this.#stream?.isSpent !== false) {
       if (this.#stream !== undefined) this.#forget(this.#stream);
-      if (this.#closeCount < closeCountMin || !this.#features.has("sharedCalls")) return undefined;
+      const isWorthIt = isCrowded || this.#closeCount >= closeCountMin;
+      if (!isWorthIt || !this.#features.has("sharedCalls")) return undefined;
       this.#stream = open();
       this.#clusterId = clusterId();
       this.#tokenEpoch = tokenEpoch?.();
+      // If this call is answered before the stream is accepted, nothing should wait for the stream.
+      if (!mayWait) return undefined;
     }
-    return this.#stream.wasAccepted || mayWait ? this.#stream : undefined;
+    const { wasAccepted, isBypassed } = this.#stream;
+    return wasAccepted || mayWait || (isCrowded && !isBypassed) ? this.#stream : undefined;
   }
 
-  #forget({ wasAccepted, wasRefused }: CallStream): void {
+  #forget({ wasAccepted, wasRefused, isFull }: CallStream): void {
     this.#stream = undefined;
+    if (isFull) return;
     this.#unansweredCount = wasAccepted ? 0 : this.#unansweredCount + 1;
     if (wasRefused || this.#unansweredCount >= unansweredMax) this.#features.refused("sharedCalls");
   }

@@ -5,6 +5,7 @@ import { withBucket, withMishap } from "./bucket/plan.js";
 import { withDisasterRecoveries } from "./disaster-recovery/plan.js";
 import { withSmallDisks } from "./disk-space/plan.js";
 import { withLateAnswers } from "./late-answers.js";
+import { withBurst } from "./liveness/burst.js";
 import { withLastingFaults } from "./liveness/lasting-faults.js";
 import { withAtomic } from "./model/atomic/plan.js";
 import { withCareless } from "./model/careless/plan.js";
@@ -80,6 +81,7 @@ const families = {
   room: ofModel(11_000_000, (plan) => withSmallDisks(withRemoval(plan)), 6000),
   backup: ofModel(12_000_000, (plan, random) => withMishap(anyFeatures(plan, random)), 2000),
   liveness: { salt: 13_000_000, steps: 2000, extend: withLastingFaults },
+  burst: { salt: 29_000_000, steps: 500, extend: withBurst },
 } satisfies Record<string, Family>;
 
 export type FamilyName = keyof typeof families;

@@ -1,5 +1,5 @@
 /**
- * Lets the appends of one log share the lookups that they wait for, such as that of a queue.
+ * Lets the calls of one log share the lookups that they wait for, such as that of a queue.
  *
  * Invariant: a caller gets the answer to a request that was sent after its call. So sharing never
  * makes an answer stale.

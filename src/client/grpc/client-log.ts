@@ -141,7 +141,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       attendLoop: parts.attendLoop as ConsumerWrapper | undefined,
       read: async (...asked) => new ConsumedRecord(await reads.read(...asked)),
       readKey: async ({ key, last }, limits) => {
-        await log.find(limits, "linearizable", "loop");
+        await log.findForRead(limits, "linearizable", "loop");
         return keyReads.read({ key, last, ...whichLog(log) }, limits);
       },
       records: (range, loop) => this.#groups(range, loop),

@@ -117,8 +117,12 @@ export interface ClientChannels {
   readonly tokens?: Pick<TokenSource, "epoch" | "denied">;
   /** @throws ProglogError `unavailable` once closed. */
   to(address: string): NodeCalls;
-  /** Makes all calls name this cluster, so that the nodes of other clusters refuse them. */
-  nameCluster?(clusterId: () => string | null): void;
+  /**
+   * Makes all calls name this cluster, so that the nodes of other clusters refuse them.
+   *
+   * @param isMember True for a member's own address.
+   */
+  nameCluster?(clusterId: () => string | null, isMember?: (address: string) => boolean): void;
   /** The addresses behind a host name, if it has several. Ends soon, and never rejects. */
   resolve?(address: string): Promise<readonly string[]>;
   /** Closes the connections to all addresses except these. */

@@ -8,19 +8,31 @@ import { waitFor } from "../../service/waiting.js";
 
 const coldAfterMs = 50;
 /**
+ * Busy members answer everything late. If those reads counted as cold, the gateway would send them
+ * ever more. So a read must also take this many times as long as a request for the status.
+ */
+const busyFactor = 8;
+/**
  * The threshold grows by `coldAfterMs` for each `stepBytes` that a read has received, because no
  * limit covers a read's memory while it waits for a cold-read permit.
  */
 const stepBytes = 128 * 1024;
 
+interface Members {
+  readonly clock: Clock;
+  readonly statusLatencyMs: number;
+}
+
 /** Waits for a member's answer, and calls `beforeCold` if that takes long. */
 export async function watchForCold<T>(
   answer: Promise<T>,
-  { clock, beforeCold }: { readonly clock: Clock } & Pick<ReadOptions, "beforeCold">,
+  { members, beforeCold }: { readonly members: Members } & Pick<ReadOptions, "beforeCold">,
   receivedBytes = 0,
 ): Promise<T> {
   if (beforeCold === undefined) return answer;
-  const timeoutMs = coldAfterMs * (1 + Math.floor(receivedBytes / stepBytes));
+  const { clock, statusLatencyMs } = members;
+  const usualMs = coldAfterMs * (1 + Math.floor(receivedBytes / stepBytes));
+  const timeoutMs = Math.max(usualMs, busyFactor * statusLatencyMs);
   if ((await waitFor(clock, answer, { timeoutMs })) === "timeout") await beforeCold(answer);
   return answer;
 }

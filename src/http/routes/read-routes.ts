@@ -186,10 +186,10 @@ async function serveRecord(exchange: Exchange): Promise<void> {
   const offset = given.integer("offset", integer) ?? 0;
   const waitMs = given.durationMs("wait", options.waitMsMax);
   const consistency = given.consistency();
-  // A read that doesn't wait gets no signal. The read ends before it could be aborted, and creating
-  // a signal would take longer than the read.
+  // At a node, a read that doesn't wait gets no signal. The read ends before it could be aborted,
+  // and creating a signal would take longer than the read.
   const record = await (waitMs === undefined
-    ? log.read(offset, { consistency, span })
+    ? log.read(offset, { consistency, span, signal: log.isRemote && exchange.signal })
     : exchange.patiently((signal) =>
         log.read(offset, { consistency, waitMs, signal, span }).catch((error: unknown) => {
           signal.throwIfAborted();

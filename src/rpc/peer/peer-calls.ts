@@ -118,7 +118,9 @@ export class GrpcPeerCalls implements PeerCalls {
     this.#clock = parts.clock;
     this.#options = { ...peerCallDefaults, ...parts.options };
     const { messageBytesMax } = this.#options;
-    this.#parts = { credentials: () => credentialsWith({}), ...parts, limits: { messageBytesMax } };
+    // Calls that may share a stream are only sent to the addresses of members.
+    const own = { limits: { messageBytesMax }, isMember: () => true };
+    this.#parts = { credentials: () => credentialsWith({}), ...parts, ...own };
   }
 
   /** The number of addresses with open connections. */

@@ -24,13 +24,14 @@ import { status } from "@grpc/grpc-js";
 
 import { ProglogError } from "../../common/errors.js";
 import { callWork } from "../../common/work-budget.js";
-import type { Lane } from "../../common/work-budget.js";
+import type { Lane, WorkBudget } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
 import type { NodeIdentity } from "../../service/api.js";
 import { StreamPermits } from "../../service/records/stream-permits.js";
 import type { StreamKind, StreamRefusals } from "../../service/records/stream-permits.js";
-import { methodOf } from "../../wire/bindings.js";
+import { bindings, methodOf } from "../../wire/bindings.js";
+import { callsPath } from "../../wire/calls-codec.js";
 import { forwardedKey, localKey } from "../../wire/node-connection.js";
 import type { RpcOptions } from "../options.js";
 import { Admissions } from "./access-check.js";
@@ -126,12 +127,23 @@ interface GateExtras {
   readonly admissions?: Admissions;
   readonly tracer?: Tracer | undefined;
   /** If thousands of calls come at once, only some start or end in each turn of the event loop. */
-  readonly lane?: Lane;
+  readonly budget?: Pick<WorkBudget, "lane">;
   readonly streamRefusals?: StreamRefusals | undefined;
 }
 
 /** grpc-js reports the end of every call as a cancellation. A new error for each would be slow. */
 export const clientGone = new ProglogError("unavailable", "The client has disconnected.");
+
+/**
+ * The calls that never wait behind new work: those that finish work or keep a lease, those that ask
+ * whether the node is alive, and the stream without which calls cost more.
+ */
+const urgentPaths: ReadonlySet<string> = new Set([
+  callsPath,
+  ...(["takeJobs", "settleJobs", "changeCursor", "status"] as const).map(
+    (name) => bindings[name].path,
+  ),
+]);
 
 export class CallGate {
   readonly #options: RpcOptions;
@@ -139,7 +151,7 @@ export class CallGate {
   readonly #identify: () => NodeIdentity;
   readonly #admissions: Admissions;
   readonly #tracer: Tracer | undefined;
-  readonly #lane: Lane | undefined;
+  readonly #lanes: Readonly<Record<"usual" | "urgent" | "answers", Lane>> | undefined;
   readonly #streams = new Set<AbortController>();
   readonly #permits: StreamPermits;
   /** Number of open streams of services that `guard` wrapped. */
@@ -160,14 +172,18 @@ export class CallGate {
     options: RpcOptions,
     logger: Pick<Logger, "error">,
     identify: () => NodeIdentity,
-    { admissions = new Admissions({}), tracer, lane, streamRefusals }: GateExtras = {},
+    { admissions = new Admissions({}), tracer, budget, streamRefusals }: GateExtras = {},
   ) {
     this.#options = options;
     this.#logger = logger;
     this.#identify = identify;
     this.#admissions = admissions;
     this.#tracer = tracer;
-    this.#lane = lane;
+    this.#lanes = budget && {
+      usual: budget.lane("grpc-calls"),
+      urgent: budget.lane("urgent-calls"),
+      answers: budget.lane("grpc-answers"),
+    };
     this.#permits = new StreamPermits(streamRefusals);
   }
 
@@ -245,8 +261,9 @@ export class CallGate {
       if (this.#callsInFlight - this.#waiting.size > this.#options.callsInFlightMax) {
         throw new ProglogError("overloaded", "The node has too many calls in flight. Retry later.");
       }
-      const response = await this.#inTurn(() => handle(context), context.signal);
-      const turn = this.#lane?.take(callWork);
+      const response = await inTurn(this.#laneOf(call.path), () => handle(context), context.signal);
+      // The work is done, so its answer doesn't wait behind new calls.
+      const turn = this.#lanes?.answers.take(callWork);
       if (turn !== undefined) await turn;
       if (span !== undefined) endCall(span);
       return response;
@@ -304,7 +321,7 @@ export class CallGate {
         const refusal = this.#takePermit(kind, context);
         if (refusal !== undefined) throw refusal;
         this.#streams.add(controller);
-        await this.#inTurn(() => handle(call, context), context.signal);
+        await inTurn(this.#laneOf(admitted.path), () => handle(call, context), context.signal);
       };
       void run()
         .then(
@@ -382,13 +399,8 @@ export class CallGate {
     return guarded as UntypedHandleCall;
   }
 
-  /** Starts a handler now, or in a later turn, unless the signal has aborted by then. */
-  #inTurn<T>(start: () => Promise<T>, signal: AbortSignal): Promise<T> {
-    const later = (): Promise<T> => {
-      signal.throwIfAborted();
-      return start();
-    };
-    return this.#lane?.take(callWork)?.then(later) ?? start();
+  #laneOf(path: string): Lane | undefined {
+    return this.#lanes?.[urgentPaths.has(path) ? "urgent" : "usual"];
   }
 
   #admitted(call: AnyCall): AdmittedCall {
@@ -430,6 +442,19 @@ export class CallGate {
     }
     return ProglogError.from(thrown);
   }
+}
+
+/** Starts a handler now, or in a later turn, unless the signal has aborted by then. */
+function inTurn<T>(
+  lane: Lane | undefined,
+  start: () => Promise<T>,
+  signal: AbortSignal,
+): Promise<T> {
+  const later = (): Promise<T> => {
+    signal.throwIfAborted();
+    return start();
+  };
+  return lane?.take(callWork)?.then(later) ?? start();
 }
 
 function contextOf(call: AdmittedCall, span: Span | undefined): CallContext {

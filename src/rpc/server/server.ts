@@ -88,7 +88,7 @@ export class RpcServer {
       admissions,
       streamRefusals: settings.streamRefusals,
       tracer: settings.tracer,
-      lane: settings.budget.lane("grpc-calls"),
+      budget: settings.budget,
     };
     this.#gate = new CallGate(options, logger, () => cluster.identify(), extras);
     this.#server = new Server({

@@ -282,6 +282,8 @@ export class SimulatedNetwork {
         // frames.
         const ends = { from: message.from, to: message.to };
         this.observer?.delivered(message, wire);
+        // Peers have connections of their own, so their messages only delay those of clients.
+        target.process.takeMessage();
         target.transport.receive(decodeMessage(Buffer.from(wire), ends), sender.self);
       },
       target.process,

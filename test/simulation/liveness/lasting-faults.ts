@@ -13,6 +13,7 @@ import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import { spoilingClasses } from "../plan.js";
 import type { Plan } from "../plan.js";
 import type { World } from "../world.js";
+import { burst } from "./burst.js";
 import { breakMinority, withFaultyMinority } from "./faulty-minority.js";
 import { fillDisks, withFillingDisks } from "./filling-disks.js";
 import { SteadyWork } from "./steady-work.js";
@@ -65,6 +66,7 @@ export async function endure(world: World): Promise<void> {
     world.leader()?.life?.core.replica.status().configuration.voters.length ?? 0;
   network.faults = goodLink;
   while (voterCount() < Math.min(nodes.length, world.plan.options.voters)) await sleep(clock, 200);
+  if (world.plan.hasBurst === true) return burst(world, clock);
   if (world.plan.fillsDisks === true) return fillDisks(world, clock);
   if (world.plan.troublesMinority === true) return breakMinority(world, clock);
   const faultyCount = random.integer(1, Math.floor((voterCount() - 1) / 2));

@@ -75,14 +75,14 @@ export class SteadyWork {
 }
 
 /** A client with default options, which reaches all nodes. */
-export function steadyClient(world: World, clock: SimulatedProcess): Client {
+export function steadyClient(world: World, clock: SimulatedProcess, purpose = "steady work"): Client {
   const { network, nodes } = world;
   const hold = new ProcessKeepAlive();
   hold.release();
   const servers = nodes.map(({ host }) => `${host}:8400`);
   const channels = new SimulatedChannels({ network, host: "steady", process: clock });
   return new InternalClient(
-    { servers, clock, random: world.randomOfCluster("steady work") },
+    { servers, clock, random: world.randomOfCluster(purpose) },
     { channels, hold, attend: async (work) => work },
   );
 }

@@ -37,7 +37,7 @@ export class HttpKeyReads {
   ): Promise<First | undefined> {
     if (last === undefined) return undefined;
     const query = new URLSearchParams({ key, last: `${last}` });
-    await log.find(limits, "linearizable", "loop");
+    await log.findForRead(limits, "linearizable", "loop");
     return this.#page(dataPath(log, `from=earliest&${query.toString()}`), limits);
   }
 

@@ -14,8 +14,8 @@ import { nodeLimits } from "../loopback.js";
 const numbers = Array.from({ length: 1000 }, (_, at) => at);
 
 function newGate(): CallGate {
-  const lane = new WorkBudget(systemClock).lane("reads");
-  return new CallGate(resolveRpcOptions(nodeLimits), { error: vi.fn() }, vi.fn(), { lane });
+  const budget = new WorkBudget(systemClock);
+  return new CallGate(resolveRpcOptions(nodeLimits), { error: vi.fn() }, vi.fn(), { budget });
 }
 
 function callOf(request: number) {

@@ -1,0 +1,149 @@
+/**
+ * A burst of calls at nodes that spend time on each message (rule R-Q7). Calls arrive on a
+ * schedule, whatever the answers. The cluster must keep half of its capacity during the burst, and
+ * serve nearly all calls 5 seconds after it. No write that failed as `not_applied` may be stored.
+ */
+import type { Client } from "../../../src/client/client.js";
+import { sleep } from "../../../src/common/clock.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import type { SeededRandom } from "../../../src/testing/seeded-random.js";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
+import type { Plan } from "../plan.js";
+import type { World } from "../world.js";
+import { steadyClient } from "./steady-work.js";
+
+const logName = "burst";
+const burstMs = 8000;
+const recoveryMs = 5000;
+
+export function withBurst(plan: Plan, random: SeededRandom, nodeCount?: number): Plan {
+  return {
+    ...plan,
+    checksLiveness: true,
+    hasBurst: true,
+    nodeCount: nodeCount ?? random.pick([1, 1, 3]),
+    faults: new Set(),
+    flipsBits: false,
+    healsQuorumFirst: false,
+    limits: {},
+    options: {
+      ...plan.options,
+      electionTimeoutMs: 1000,
+      heartbeatMs: 250,
+      requestTimeoutMs: 10_000,
+      pendingBytesMax: 1024 * 1024,
+      retentionBytes: 0,
+      retentionMs: 0,
+      scrubBytesPerSecond: 0,
+      segmentBytes: 1024 * 1024,
+      checkpointBytes: 1024 * 1024,
+    },
+  };
+}
+
+type Call = (client: Client, key: string, options: { timeoutMs: number }) => Promise<unknown>;
+
+const calls = {
+  last: (client, key, options) => client.log(logName).stream(key).last(options),
+  update: (client, key, options) =>
+    client
+      .log(logName)
+      .stream(key)
+      .update(() => "x", options),
+  transaction: (client, key, options) =>
+    client.transaction(async (tx) => {
+      const log = client.log(logName);
+      await tx.last(log, key);
+      tx.produce(log, "x", { key });
+    }, options),
+} satisfies Record<string, Call>;
+
+class Load {
+  /** The keys of the writes that have failed as `not_applied`. */
+  readonly refused = new Set<string>();
+  readonly #clock: SimulatedProcess;
+  readonly #call: (nth: number) => Promise<unknown>;
+  readonly #timeoutMs: number;
+  readonly #open: Promise<void>[] = [];
+  /** When each call that has succeeded in time started. */
+  readonly #goodMs: number[] = [];
+  #count = 0;
+
+  constructor(clock: SimulatedProcess, call: (nth: number) => Promise<unknown>, timeoutMs: number) {
+    this.#clock = clock;
+    this.#call = call;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  async #start(): Promise<void> {
+    const nth = (this.#count += 1);
+    const startMs = this.#clock.now();
+    try {
+      await this.#call(nth);
+      if (this.#clock.now() - startMs <= this.#timeoutMs) this.#goodMs.push(startMs);
+    } catch (error) {
+      if (!(error instanceof ProglogError) || error.code === "internal") throw error;
+      if (error.outcome === "not_applied") this.refused.add(`k${nth}`);
+    }
+  }
+
+  /** Measures the calls per second of a few callers that wait for their answers. */
+  async capacity(): Promise<number> {
+    const startMs = this.#clock.now();
+    const loop = async (): Promise<void> => {
+      while (this.#clock.now() < startMs + 1500) await this.#start();
+    };
+    await Promise.all(Array.from({ length: 8 }, loop));
+    return (1000 * this.#goodMs.length) / (this.#clock.now() - startMs);
+  }
+
+  /** @returns A function that says how many of these calls per second have succeeded. */
+  async offer(perSecond: number, forMs: number): Promise<() => number> {
+    const fromMs = this.#clock.now();
+    while (this.#clock.now() < fromMs + forMs) {
+      this.#open.push(this.#start());
+      await sleep(this.#clock, 1000 / perSecond);
+    }
+    const toMs = this.#clock.now();
+    const isWithin = (ms: number): boolean => ms >= fromMs && ms < toMs;
+    return () => (1000 * this.#goodMs.filter(isWithin).length) / (toMs - fromMs);
+  }
+
+  async end(): Promise<void> {
+    await Promise.all(this.#open);
+  }
+}
+
+/** Runs on a cluster that is whole and at rest. */
+export async function burst(world: World, clock: SimulatedProcess): Promise<void> {
+  const random = world.randomOfCluster("burst");
+  const kind = random.pick(["last", "update", "transaction"] as const);
+  const timeoutMs = random.pick([1000, 2000]);
+  const factor = random.pick([3, 5]);
+  const first = steadyClient(world, clock);
+  const others = Array.from({ length: random.pick([0, 3]) }, (_, nth) => steadyClient(world, clock, `burst ${nth}`));
+  const clients = [first, ...others];
+  await first.createLog(logName, { keys: true });
+  for (const client of clients) await client.log(logName).endOffset();
+  for (const { process } of world.nodes) if (process !== undefined) process.messageMs = 10;
+  const call = (nth: number): Promise<unknown> =>
+    calls[kind](clients[nth % clients.length] ?? first, `k${nth}`, { timeoutMs });
+  const load = new Load(clock, call, timeoutMs);
+  const capacity = await load.capacity();
+  world.inject("burst", "", `${factor} times ${Math.round(capacity)} calls of ${kind} a second`);
+  await load.offer(factor * capacity, burstMs / 2);
+  const during = await load.offer(factor * capacity, burstMs / 2);
+  await load.offer(capacity / 2, recoveryMs);
+  const after = await load.offer(capacity / 2, 2000);
+  await load.end();
+  const share = (rate: number): string => `${Math.round((100 * rate) / capacity)} %`;
+  if (during() < capacity / 2)
+    world.violate("R-Q7", `Under overload, ${share(during())} of the capacity was left.`);
+  if (after() < (0.95 * capacity) / 2)
+    world.violate("R-Q7", `After a burst, ${share(2 * after())} of the calls succeeded.`);
+  for (const { process } of world.nodes) if (process !== undefined) process.messageMs = 0;
+  for await (const { key = "" } of first.log(logName).consume()) {
+    if (load.refused.has(key)) world.violate("R-Q7", `${key} was stored, but called not_applied.`);
+  }
+  world.count("bursts that ended");
+}
