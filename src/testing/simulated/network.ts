@@ -282,8 +282,9 @@ export class SimulatedNetwork {
         // frames.
         const ends = { from: message.from, to: message.to };
         this.observer?.delivered(message, wire);
-        // Peers have connections of their own, so their messages only delay those of clients.
-        target.process.takeMessage();
+        // Peers have connections of their own, so their messages only delay those of clients. They
+        // cost less, because a busy leader would put many entries into one.
+        target.process.takeMessage(1 / 10);
         target.transport.receive(decodeMessage(Buffer.from(wire), ends), sender.self);
       },
       target.process,

@@ -32,8 +32,9 @@ const records = encodeRecords([{ value: Buffer.from("a") }]);
 const { offset } = await calls.produce({ ...member, rpcAddr }, { records });
 await calls.close();
 await server.close();
+// A handle leaves the list at the end of the turn in which it was closed.
 await new Promise((resolve) => {
-  setImmediate(resolve);
+  setImmediate(() => setImmediate(resolve));
 });
 const kinds = /^(TCP|HTTP2|Timeout)/;
 const left = process.getActiveResourcesInfo().filter((kind) => kinds.test(kind));

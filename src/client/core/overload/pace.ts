@@ -2,9 +2,10 @@
  * Estimates how much of one kind of work the cluster answers in time (ADR-0122).
  *
  * Latency alone proves nothing, because a slow disk or a long link is slow at any load. So there is
- * no limit until the latency is well above its recent minimum in two rounds in a row. Even then,
- * the limit only keeps out what would time out at the measured throughput. Once that has happened,
- * the cluster counts as overloaded, and the limit keeps the latency at a share of the timeout.
+ * no limit unless the latency is well above its recent minimum, and the program offers more than
+ * the cluster has recently answered. Even then, the limit only keeps out what would time out. Once
+ * that has happened, the cluster counts as overloaded, and the limit keeps the latency at a share
+ * of the timeout.
  *
  * A round ends with the first answer to a request that was sent during it. So a round has the
  * latency of its quickest request, and single slow requests change nothing.
@@ -17,7 +18,8 @@ export interface Sample {
   readonly amount: number;
   /** True if so little was in flight that this client can't have caused the latency. */
   readonly isUnloaded: boolean;
-  /** The total amount that has been answered until then. */
+  /** The total amounts that have been offered and answered until then. */
+  readonly offeredBefore: number;
   readonly answeredBefore: number;
 }
 
@@ -50,8 +52,10 @@ const timeoutMsMax = 2000;
 const backlogMsMax = { share: 1 / 2, leastMs: 5000 };
 /** The minimum latency covers one or two such periods. */
 const basePeriodMs = 2000;
-/** Under overload, it's kept this much longer. */
-const staleBaseMs = 15_000;
+/** The peak throughput is that of the best period, and is remembered for a while. */
+const peak = { periodMs: 1000, memoryMs: 5000 };
+/** The load must be this many times the peak, or the cluster may only be slow for the moment. */
+const excessMin = 1.25;
 
 interface Round {
   /** The request that has ended the round. */
@@ -63,7 +67,7 @@ interface Round {
 }
 
 const noRound: Round = {
-  sample: { sentMs: -Infinity, amount: 0, isUnloaded: true, answeredBefore: 0 },
+  sample: { sentMs: -Infinity, amount: 0, isUnloaded: true, offeredBefore: 0, answeredBefore: 0 },
   latencyMs: 0,
   rate: 0,
 };
@@ -75,11 +79,15 @@ export class Pace {
   #roundStartMs = -Infinity;
   /** When the first request of the current round was sent. */
   #firstSentMs: number | undefined;
-  /** The total amount that has been answered. */
+  #offered = 0;
   #answered = 0;
   #base = { ms: Infinity, olderMs: Infinity, untilMs: -Infinity };
   #overloadedUntilMs = -Infinity;
-  /** Under overload: the latency that no limit can lower, as far as is known. */
+  /** Until then, calls need a margin, because one has had too little time left. */
+  #sheddingUntilMs = -Infinity;
+  #period = { startMs: -Infinity, answeredBefore: 0 };
+  #peak = { rate: 0, untilMs: -Infinity };
+  /** Under overload: a latency that stays with almost nothing in flight, or 0. */
   #floorMs = 0;
 
   constructor(rules: PaceRules) {
@@ -95,28 +103,47 @@ export class Pace {
     return Math.max(this.#last.rate, this.#previous.rate);
   }
 
+  /** The lower latency of two rounds, so that a single pause doesn't count. */
+  get #lastingMs(): number {
+    return Math.min(this.#last.latencyMs, this.#previous.latencyMs);
+  }
+
   get #baseMs(): number {
     const leastMs = Math.min(this.#base.ms, this.#base.olderMs);
-    return leastMs < Infinity ? leastMs : 0;
+    return Math.max(this.#floorMs, leastMs < Infinity ? leastMs : 0);
+  }
+
+  /** Notes a new call, whether or not it can be sent. */
+  noteOffered(amount: number): void {
+    this.#offered += amount;
   }
 
   noteSent(sentMs: number, amount: number, isUnloaded: boolean): Sample {
     this.#firstSentMs ??= sentMs;
-    return { sentMs, amount, isUnloaded, answeredBefore: this.#answered };
-  }
-
-  /** True if an answer with this latency hasn't waited in a queue. */
-  isQuick(latencyMs: number, timeoutMs: number): boolean {
-    return latencyMs <= 1.25 * this.#baseMs + scaleOf(timeoutMs) / 20;
+    return {
+      sentMs,
+      amount,
+      isUnloaded,
+      offeredBefore: this.#offered,
+      answeredBefore: this.#answered,
+    };
   }
 
   noteAnswer(nowMs: number, sample: Sample): void {
-    if (sample.sentMs >= this.#roundStartMs) {
-      this.#endRound(nowMs, sample, nowMs - sample.sentMs);
-      this.#noteBase(nowMs, nowMs - sample.sentMs, sample.isUnloaded);
-    }
+    if (sample.sentMs >= this.#roundStartMs) this.#endRound(nowMs, sample, nowMs - sample.sentMs);
+    if (nowMs - this.#period.startMs >= peak.periodMs) this.#endPeriod(nowMs);
     this.#answered += sample.amount;
     this.#measure(nowMs);
+  }
+
+  #endPeriod(nowMs: number): void {
+    const { startMs, answeredBefore } = this.#period;
+    const rate = (this.#answered - answeredBefore) / (nowMs - startMs);
+    const earlier = nowMs < this.#peak.untilMs ? this.#peak.rate : 0;
+    // A steady rate varies a little, and must still renew the peak.
+    if (excessMin * rate >= earlier)
+      this.#peak = { rate: Math.max(rate, earlier), untilMs: nowMs + peak.memoryMs };
+    this.#period = { startMs: nowMs, answeredBefore: this.#answered };
   }
 
   noteTimeout(nowMs: number, sample: Sample): void {
@@ -130,6 +157,15 @@ export class Pace {
     this.#last = { sample, latencyMs, rate: 0 };
     this.#roundStartMs = nowMs;
     this.#firstSentMs = undefined;
+    if (this.#isOverloaded(nowMs)) {
+      if (sample.isUnloaded && latencyMs < Infinity) this.#floorMs = this.#lastingMs;
+    } else if (nowMs >= this.#base.untilMs) {
+      // This never happens under overload, when the new minimum would be the delay of a queue.
+      const olderMs = nowMs < this.#base.untilMs + basePeriodMs ? this.#base.ms : Infinity;
+      this.#base = { ms: Infinity, olderMs, untilMs: nowMs + basePeriodMs };
+    }
+    this.#base.ms = Math.min(this.#base.ms, latencyMs);
+    this.#floorMs = this.#lastingMs === Infinity ? 0 : Math.min(this.#floorMs, latencyMs);
   }
 
   #measure(nowMs: number): void {
@@ -139,59 +175,63 @@ export class Pace {
     last.rate = Math.max(last.rate, rate);
   }
 
-  #noteBase(nowMs: number, latencyMs: number, isUnloaded: boolean): void {
-    this.#floorMs = isUnloaded ? latencyMs : Math.min(this.#floorMs, latencyMs);
-    const { ms, untilMs } = this.#base;
-    // Under overload, a new minimum is probably the delay of a queue, if only that of other clients.
-    const isDue = this.isOverloaded(nowMs)
-      ? isUnloaded && nowMs >= untilMs + staleBaseMs
-      : nowMs >= untilMs;
-    if (isDue) {
-      const olderMs = nowMs < untilMs + basePeriodMs ? ms : Infinity;
-      this.#base = { ms: Infinity, olderMs, untilMs: nowMs + basePeriodMs };
-    }
-    this.#base.ms = Math.min(this.#base.ms, latencyMs);
+  #isOverloaded(nowMs: number): boolean {
+    return nowMs < this.#overloadedUntilMs;
   }
 
-  isOverloaded(nowMs: number): boolean {
-    return nowMs < this.#overloadedUntilMs;
+  /** True if an answer with this latency hasn't waited in a queue. */
+  isQuick(latencyMs: number, timeoutMs: number): boolean {
+    return latencyMs <= 1.25 * this.#baseMs + scaleOf(timeoutMs) / 20;
   }
 
   /** How much may be in flight when a call with this timeout is sent. Usually Infinity. */
   limit(nowMs: number, timeoutMs: number, leftMs = timeoutMs): number {
-    const scaleMs = scaleOf(timeoutMs);
-    const usualMs = 1.5 * this.#baseMs;
-    if (this.isOverloaded(nowMs)) {
-      const leastMs = Math.min(timeoutMs / 2, Math.max(usualMs, 1.5 * this.#floorMs));
-      return this.#last.rate * Math.max(this.#rules.targetShare * scaleMs, leastMs);
+    const { targetShare, backlogShare } = this.#rules;
+    if (this.#isOverloaded(nowMs)) {
+      const usualMs = Math.min(1.5 * this.#baseMs, timeoutMs / 2);
+      const targetMs = Math.max(targetShare * scaleOf(timeoutMs), usualMs, 1.5 * this.#floorMs);
+      return this.#last.rate * targetMs;
     }
-    const { latencyMs } = this.#last;
-    const { isUnloaded } = this.#last.sample;
-    const slowMs = usualMs + scaleMs / 10;
-    const isQueueing =
-      latencyMs > timeoutMs ||
-      (!isUnloaded && (latencyMs > slowMs || nowMs - (this.#firstSentMs ?? nowMs) > slowMs));
-    if (!isQueueing || nowMs - this.#roundStartMs > 2 * timeoutMs) return Infinity;
+    if (!this.#isQueueing(nowMs, timeoutMs)) return Infinity;
     const mostMs = Math.max(backlogMsMax.leastMs, backlogMsMax.share * timeoutMs);
-    return this.#rate * Math.min(this.#rules.backlogShare * leftMs, mostMs);
+    return this.#rate * Math.min(backlogShare * leftMs, mostMs);
+  }
+
+  #isQueueing(nowMs: number, timeoutMs: number): boolean {
+    const { latencyMs, sample } = this.#last;
+    const slowMs = 1.5 * this.#baseMs + scaleOf(timeoutMs) / 10;
+    const isSlow =
+      latencyMs > timeoutMs ||
+      (!sample.isUnloaded && latencyMs > slowMs) ||
+      (this.hasAnswers && nowMs - (this.#firstSentMs ?? nowMs) > slowMs);
+    return isSlow && nowMs - this.#roundStartMs <= 2 * timeoutMs && this.#isAbovePeak(nowMs);
+  }
+
+  #isAbovePeak(nowMs: number): boolean {
+    const { offeredBefore, sentMs } = this.#last.sample;
+    if (nowMs >= this.#peak.untilMs) return true;
+    return this.#offered - offeredBefore > excessMin * this.#peak.rate * (nowMs - sentMs);
   }
 
   /** Notes that a call can't be sent. The overload lasts while this happens and answers are slow. */
   noteExcess(nowMs: number, timeoutMs: number): void {
-    if (!this.isOverloaded(nowMs)) this.#floorMs = 0;
-    else if (this.isQuick(this.#last.latencyMs, timeoutMs)) return;
-    this.#overloadedUntilMs = nowMs + 2 * scaleOf(timeoutMs);
+    const untilMs = nowMs + 2 * scaleOf(timeoutMs);
+    this.#sheddingUntilMs = untilMs;
+    const isOverloaded = this.#isOverloaded(nowMs)
+      ? !this.isQuick(this.#last.latencyMs, timeoutMs)
+      : this.#isAbovePeak(nowMs);
+    if (isOverloaded) this.#overloadedUntilMs = untilMs;
   }
 
   /** True if a call would probably time out. Without answers, the cluster may be back in time. */
   isTooLate(nowMs: number, timeoutMs: number, leftMs: number): boolean {
     const { waitShare, margin } = this.#rules;
     if (timeoutMs - leftMs <= waitShare * timeoutMs || !this.hasAnswers) return false;
-    const usualMs = Math.min(this.#last.latencyMs, this.#previous.latencyMs);
-    return leftMs < (this.isOverloaded(nowMs) ? margin : 1) * usualMs;
+    return leftMs < (nowMs < this.#sheddingUntilMs ? margin : 1) * this.#lastingMs;
   }
 }
 
+/** The part of a timeout that the targets and thresholds are shares of. */
 export function scaleOf(timeoutMs: number): number {
   return Math.min(timeoutMsMax, timeoutMs);
 }

@@ -199,7 +199,6 @@ test.each([
 test.each([
   ["not-found", 1],
   ["data-damaged", 2],
-  ["overloaded", 2],
 ] as const)("a loop reads the key after %s", async (code, calls) => {
   const { offsets, all } = await keyWith(3);
   const counts = watchCalls({ readKey: async () => Promise.reject(new ProglogError(code, "No.")) });

@@ -259,8 +259,9 @@ test("if two lookups at once find different logs, the first answer counts", asyn
   const { client, next } = manualHttp();
   const log = client.log("orders");
   const slow = watch(log.read(0));
+  const first = await next();
   watch(log.read(1));
-  const [first, second] = [await next(), await next()];
+  const second = await next();
   await second.findLog(1);
   await (await next()).answer(shown(1));
   await first.findLog(2);
