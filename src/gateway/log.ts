@@ -9,14 +9,17 @@
  * `not-leader`, because the client may not be able to reach the leader.
  */
 import { KeysCheck, passBeforeAppend } from "../client/grpc/keys/check.js";
+import { hasCode } from "../client/core/errors.js";
 import type { From } from "../client/core/options/read-options.js";
 import { ConsumerTimeout } from "../client/core/wait-timeout.js";
 import { LogReads } from "../client/grpc/consume/log-reads.js";
 import { RangeReader } from "../client/grpc/consume/range-reader.js";
 import { channelsOfLog } from "../client/grpc/log-channels.js";
-import type { ClientChannels } from "../client/grpc/node-calls.js";
+import type { CallLimits, ClientChannels, RecordCalls } from "../client/grpc/node-calls.js";
 import type { Deadline } from "../client/grpc/servers.js";
+import { Features } from "../common/api/features.js";
 import { needsIndex } from "../common/api/keys/keys.js";
+import type { KeyRead } from "../common/api/keys/keys.js";
 import { sleep } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
@@ -43,6 +46,7 @@ import { PageFill } from "../service/records/page-fill.js";
 import { checkConcern } from "../service/records/write-concern.js";
 import { waitFor, waitForCall } from "../service/waiting.js";
 import type { ProducerSequence } from "../state-machine/producers.js";
+import { mayBeMethodBlocked } from "../wire/call-errors.js";
 import { watchForCold } from "./bucket/cold-reads.js";
 import type { KnownBounds } from "./known-bounds.js";
 import type { GatewayMembers } from "./members.js";
@@ -102,6 +106,7 @@ export class GatewayLog implements LogService {
   readonly #parts: GatewayLogParts;
   readonly #reads: LogReads;
   readonly #bounds: KnownBounds;
+  readonly #features: Features;
   /**
    * Checks that the default log has an index by key. Undefined for a named log, which needs no
    * check (keys/check.ts).
@@ -119,6 +124,7 @@ export class GatewayLog implements LogService {
 
   constructor(parts: GatewayLogParts) {
     this.#parts = parts;
+    this.#features = new Features(parts.clock);
     const { members, named, requestTimeoutMs: patienceMs } = parts;
     const { servers, isAnswering } = members;
     if (named === undefined) {
@@ -303,6 +309,9 @@ export class GatewayLog implements LogService {
   }
 
   async list(request: ListRequest): Promise<ListPage> {
+    const key = newestKeyOf(request);
+    const newest = key === undefined ? undefined : await this.#newest(key, request);
+    if (newest !== undefined) return newest;
     const page = new PageFill(request);
     const reader = this.#reader({ ...request, follow: false });
     try {
@@ -323,6 +332,50 @@ export class GatewayLog implements LogService {
     const last = page.isFull ? page.records.at(-1) : undefined;
     const next = last === undefined ? reader.range.next : last.offset + 1;
     return { records: page.records, next, ...this.bounds() };
+  }
+
+  /**
+   * Reads a key's newest record with two calls on the shared stream. A stream of its own would cost
+   * the member several times as much.
+   *
+   * @returns Undefined if the record is large, or if the members lack the call.
+   */
+  async #newest(key: string, request: ListRequest): Promise<ListPage | undefined> {
+    const { members, channels, named, lane } = this.#parts;
+    if (!this.#features.has("readKey")) return undefined;
+    const [traceparent] = request.span?.traceparents ?? [];
+    const limits = { ...this.#limits(request.signal), traceparent };
+    const asked = { key, last: 1, log: named?.id, logName: named?.name };
+    const readKey = async ({ address }: RecordCalls, one: CallLimits): Promise<KeyRead> =>
+      channels
+        .to(address)
+        .call("readKey", asked, one)
+        .catch((error: unknown) => this.#withoutReadKey(error));
+    // The read comes second, so that it has seen all records before this end.
+    const ask = async (): Promise<KeyRead & { readonly end: number }> => {
+      const end = await this.#reads.end("linearizable", limits);
+      return { end, ...(await this.#reads.ask(limits, readKey)) };
+    };
+    try {
+      await this.#checkKeys(request);
+      const { end, batches, isWhole } = await watchForCold(ask(), { members, ...request });
+      if (!isWhole) return undefined;
+      const page = new PageFill(request);
+      await lane.run(page.add(batches as readonly RecordBatch[]));
+      const next = Math.max(end, (page.records.at(-1)?.offset ?? -1) + 1);
+      this.#bounds.noteEnd(next);
+      return { records: page.records, next, ...this.bounds(), endOffset: next };
+    } catch (error) {
+      throw this.#failure(error);
+    }
+  }
+
+  /** @throws the error, unless a stream may do better. */
+  #withoutReadKey(error: unknown): KeyRead {
+    const isMissing = hasCode(error, "not-found") || mayBeMethodBlocked(error);
+    if (isMissing) this.#features.refused("readKey");
+    else if (!hasCode(error, "offset-trimmed")) throw error;
+    return { batches: [], isWhole: false };
   }
 
   /**
@@ -403,6 +456,15 @@ export class GatewayLog implements LogService {
     const position = members.servers.position.value;
     return { nodeName, term: members.term, endOffset: this.#bounds.endOffset, position };
   }
+}
+
+/** The key, if a request asks for nothing but its newest record. */
+function newestKeyOf(request: ListRequest): string | undefined {
+  const { match, from, purgeCount, limit, consistency = "linearizable" } = request;
+  if (match === undefined || !("key" in match) || match.last !== 1) return undefined;
+  const isPlain = needsIndex(match) && purgeCount === undefined;
+  const isWhole = from.kind === "earliest" && limit > 1 && consistency === "linearizable";
+  return isPlain && isWhole ? match.key : undefined;
 }
 
 function startOf(from: RangeStart): From {

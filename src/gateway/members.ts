@@ -98,7 +98,10 @@ export class GatewayMembers {
   readonly #options: GatewayMembersOptions;
   /** The latest answers, by address. An address that doesn't answer is left out. */
   readonly #answers = new Map<string, ClusterStatus>();
-  readonly #latenciesMs = new WeakMap<ClusterStatus, number>();
+  readonly #latencies = new WeakMap<
+    ClusterStatus,
+    Readonly<Record<"lastMs" | "leastMs", number>>
+  >();
   readonly #asking = new Map<string, Promise<ClusterStatus>>();
   /**
    * Addresses that refuse the gateway. The value is the id of the other cluster that answers there,
@@ -176,12 +179,14 @@ export class GatewayMembers {
   /** True if the node at this address has answered the last status request. */
   readonly isAnswering = (address: string): boolean => this.#answers.has(address);
 
-  /** How long the quickest member took for its latest status. */
-  get statusLatencyMs(): number {
-    let leastMs = statusMsMax;
-    for (const status of this.#answers.values())
-      leastMs = Math.min(leastMs, this.#latenciesMs.get(status) ?? 0);
-    return leastMs;
+  /** How much longer than usual the least delayed member took for its latest status. */
+  get statusDelayMs(): number {
+    let delayMs = statusMsMax;
+    for (const status of this.#answers.values()) {
+      const { lastMs = 0, leastMs = 0 } = this.#latencies.get(status) ?? {};
+      delayMs = Math.min(delayMs, lastMs - leastMs);
+    }
+    return delayMs;
   }
 
   /** True if a member's last answer shows that it has the record; otherwise undefined (unknown). */
@@ -397,7 +402,9 @@ export class GatewayMembers {
       const status = await this.#parts.channels
         .to(address)
         .call("status", { isLocal: true }, limits);
-      this.#latenciesMs.set(status, this.clock.now() - askedMs);
+      const lastMs = this.clock.now() - askedMs;
+      const { leastMs = lastMs } = this.#latencies.get(this.#answers.get(address) ?? status) ?? {};
+      this.#latencies.set(status, { lastMs, leastMs: Math.min(leastMs, lastMs) });
       await this.#checkCluster(address, status);
       this.#onStatus(address, status);
       return status;

@@ -6,8 +6,8 @@
  * connections. So once the queue has lasted, connections that their callers have closed are dropped
  * before they cost a socket and a parser. Requests rest meanwhile, which keeps the turns short.
  *
- * Open connections are still accepted slowly, unless their callers wait for long. Otherwise, the
- * server would take on so many requests that none got its answer in time.
+ * A server that is behind still accepts open connections slowly, unless their callers wait for
+ * long. Otherwise, it would take on so many requests that none got its answer in time.
  *
  * That uses private fields of Node.js. Without them, dead connections only cost more.
  */
@@ -19,6 +19,8 @@ import type { Lane } from "../common/work-budget.js";
 
 /** Requests get a turn at least this often. */
 const restMsMax = 150;
+/** A server whose turns are shorter than this has time for more connections. */
+const shortTurnMs = 25;
 /** Before the queue has lasted this long, a closed connection may be one that needs no answer. */
 const lastingMs = 500;
 /** If no caller has given up for this long, the queue would grow beyond a health check's timeout. */
@@ -42,7 +44,9 @@ export class AcceptQueue {
   #count = 0;
   #sinceMs = 0;
   #droppedMs = -Infinity;
-  #restsSinceMs: number | undefined;
+  #acceptedMs = -Infinity;
+  /** Undefined after a turn that requests have had. */
+  #rest: { readonly sinceMs: number; readonly hasTime: boolean } | undefined;
   /** What was read from the connection that is being passed to the server. */
   #start: Buffer | undefined;
 
@@ -72,15 +76,24 @@ export class AcceptQueue {
     const nowMs = this.#clock.now();
     if ((this.#count += 1) === 1) {
       this.#sinceMs = nowMs;
+      this.#rest = undefined;
       this.#watch(0);
     }
     const isClosed = nowMs - this.#sinceMs >= lastingMs && this.#isClosed(handle);
     if (isClosed) this.#droppedMs = nowMs;
+    this.#rest ??= { sinceMs: nowMs, hasTime: this.#hasTime(nowMs) };
     const isPatient = nowMs - Math.max(this.#sinceMs, this.#droppedMs) >= patientMs;
-    this.#restsSinceMs ??= nowMs;
-    if ((isClosed || isPatient) && nowMs - this.#restsSinceMs < restMsMax) this.#requests.rest();
-    else this.#restsSinceMs = undefined;
+    const limitMs = isClosed || isPatient ? restMsMax : this.#rest.hasTime ? shortTurnMs : 0;
+    if (nowMs - this.#rest.sinceMs < limitMs) this.#requests.rest();
+    else this.#rest = undefined;
+    this.#acceptedMs = nowMs;
     return isClosed;
+  }
+
+  /** True if the queue has lasted, although the server isn't behind with its requests. */
+  #hasTime(nowMs: number): boolean {
+    const isShort = nowMs - this.#acceptedMs < shortTurnMs;
+    return nowMs - this.#sinceMs >= lastingMs && isShort && this.#requests.takeNow(0);
   }
 
   /** Waits for a turn without a connection, which shows that the queue is empty. */

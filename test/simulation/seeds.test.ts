@@ -99,6 +99,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     runOf("room", 4),
     ...first(3, "backup"),
     ...first(4, "liveness"),
+    ...first(4, "burst"),
     ...Object.values(rareCases),
   ];
   const failures: string[] = [];

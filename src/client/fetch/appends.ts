@@ -275,12 +275,14 @@ export class HttpAppends implements AppendTransport {
     const timeoutMs = Math.max(tryMsMax, unsureCount > 0 ? size / slowCharsPerMs : 0);
     const waitMs = copiesMs(Math.min(tryMsMax, deadlineMs - clock.now()));
     const [traceparent = null] = tracesOfCalls(batch.calls) ?? [];
+    // A member that is down would otherwise let such appends take all places for requests.
+    const heldMs = batch.options.w === undefined ? undefined : waitMs;
     const { features } = servers;
     const answer = await withOptionalFields({ features, server }, newerNames, async (isOld) => {
       const request = requestOf(batch, { timeoutMs: waitMs, isOld }, log);
       return servers.ask(
         server,
-        { timeoutMs, patienceMs, signal, traceparent, ...request },
+        { timeoutMs, patienceMs, heldMs, signal, traceparent, ...request },
         toJson,
       );
     });

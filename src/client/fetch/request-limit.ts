@@ -1,7 +1,7 @@
 /**
  * Bounds the open requests of an HTTP client. Each needs a connection, and a process may often open
  * only 1024 files. Requests that a server holds on purpose don't count: a program has one for each
- * worker, wait, or consumer with `follow`.
+ * worker, wait, or consumer with `follow`, and up to three for a log's appends with `w`.
  *
  * Requests of one kind, such as the reads of one log, may hold at most twice as many places as are
  * free. So those that wait for a slow bucket always leave places for other kinds.

@@ -9,9 +9,9 @@ import { waitFor } from "../../service/waiting.js";
 const coldAfterMs = 50;
 /**
  * Busy members answer everything late. If those reads counted as cold, the gateway would send them
- * ever more. So a read must also take this many times as long as a request for the status.
+ * ever more. So the threshold grows by this many times the delay of their status.
  */
-const busyFactor = 8;
+const busyFactor = 3;
 /**
  * The threshold grows by `coldAfterMs` for each `stepBytes` that a read has received, because no
  * limit covers a read's memory while it waits for a cold-read permit.
@@ -20,7 +20,7 @@ const stepBytes = 128 * 1024;
 
 interface Members {
   readonly clock: Clock;
-  readonly statusLatencyMs: number;
+  readonly statusDelayMs: number;
 }
 
 /** Waits for a member's answer, and calls `beforeCold` if that takes long. */
@@ -30,9 +30,9 @@ export async function watchForCold<T>(
   receivedBytes = 0,
 ): Promise<T> {
   if (beforeCold === undefined) return answer;
-  const { clock, statusLatencyMs } = members;
+  const { clock, statusDelayMs } = members;
   const usualMs = coldAfterMs * (1 + Math.floor(receivedBytes / stepBytes));
-  const timeoutMs = Math.max(usualMs, busyFactor * statusLatencyMs);
+  const timeoutMs = usualMs + busyFactor * statusDelayMs;
   if ((await waitFor(clock, answer, { timeoutMs })) === "timeout") await beforeCold(answer);
   return answer;
 }

@@ -9,6 +9,15 @@ const fitness = {
 
 export const livenessMutants: readonly Mutant[] = [
   {
+    name: "client-sends-all-calls",
+    rule: "R-Q7",
+    family: "burst",
+    why: "the nodes spend their time on calls that time out",
+    file: "src/client/core/overload/pace.ts",
+    find: "if (!this.#isQueueing(nowMs, timeoutMs)) return Infinity;",
+    replace: "if (timeoutMs > 0) return Infinity;",
+  },
+  {
     name: "leader-with-thin-links-stays",
     rule: "R-E14",
     why: "no append commits in time, although the others have a good link",

@@ -51,3 +51,38 @@ test("a place is given back once, even by a caller that aborts as it gets it", a
   await expect(next).rejects.toBe(gone);
   expect(places.takenCount).toBe(0);
 });
+
+test.each([
+  [false, [1, 2]],
+  [true, [3, 2]],
+])(
+  "with favorsNewest %s, those after a caller that left start as %j",
+  async (favorsNewest, order) => {
+    const places = new Semaphore({ placesMax: 1, waitingMax: 2, favorsNewest });
+    const started: number[] = [];
+    await places.take(1);
+    const caller = new AbortController();
+    const waits = [places.take(1, caller.signal)];
+    for (const nth of [1, 2, 3]) {
+      waits.push(places.take(1).then(() => void started.push(nth)));
+      caller.abort(gone);
+    }
+    for (let nth = 0; nth < 2; nth += 1) places.give(1);
+    await Promise.allSettled(waits);
+    expect(started).toEqual(order);
+  },
+);
+
+test("with favorsNewest, a holder that has left reverses the line until it's empty", async () => {
+  const places = new Semaphore({ placesMax: 1, waitingMax: 2, favorsNewest: true });
+  const started: number[] = [];
+  const caller = new AbortController();
+  const run = async (nth: number) => places.run(undefined, async () => void started.push(nth));
+  const release = await places.acquire(caller.signal);
+  const waits = [run(1), run(2)];
+  caller.abort(gone);
+  release();
+  await Promise.all(waits);
+  await Promise.all([run(3), run(4), run(5)]);
+  expect(started).toEqual([2, 1, 3, 4, 5]);
+});

@@ -12,7 +12,7 @@ import { SharedCalls } from "../../../src/wire/shared-calls.js";
 import { ManualClock, turns } from "../client/manual-clock.js";
 
 /** Makes calls until the caller opens a stream, which the node hasn't accepted yet. */
-async function start() {
+async function start(isDirect = false) {
   const clock = new ManualClock();
   const call = Object.assign(new EventEmitter(), {
     readableEnded: true,
@@ -20,7 +20,14 @@ async function start() {
     cancel: vi.fn(),
   });
   const open = vi.fn(
-    () => new CallStream({ address: "a:1", clock, call, watchLate: () => () => false }),
+    () =>
+      new CallStream({
+        address: "a:1",
+        clock,
+        call,
+        watchLate: () => () => false,
+        isDirect: () => isDirect,
+      }),
   );
   const shared = new SharedCalls({ clock, open, clusterId: () => null });
   const read = async (message = noBytes) =>
@@ -91,4 +98,75 @@ test("a stream that later calls overtake is replaced, but only a few times", asy
   const { clock, open, read } = await start();
   for (let nth = 0; nth < 40; nth += 1) await clock.advance(200).then(async () => read());
   expect(open).toHaveBeenCalledTimes(4);
+});
+
+const answerTo = (id: number) => encodeAnswer({ id, kind: AnswerKind.RESPONSE, body: noBytes });
+
+test.each([
+  ["earlier calls", 0, 1],
+  ["later calls", 1, 3],
+])("a timeout while the node answers %s ends %i streams", async (_, count, id) => {
+  const { clock, call, read } = await start();
+  call.emit("metadata");
+  const reads = [read(), read()];
+  await clock.advance(900);
+  reads.push(read());
+  const ended = Promise.allSettled(reads);
+  call.emit("data", answerTo(id));
+  await clock.advance(101);
+  if (id === 1) call.emit("data", answerTo(3));
+  await ended;
+  expect(call.cancel).toHaveBeenCalledTimes(count);
+});
+
+test("a timeout doesn't end a stream to a member's own address", async () => {
+  const { clock, call, read } = await start(true);
+  call.emit("metadata");
+  const reading = read().catch(() => undefined);
+  await clock.advance(1000);
+  await reading;
+  expect(call.cancel).not.toHaveBeenCalled();
+});
+
+/** Starts a burst of calls, whose unary ones get their answers only by hand. */
+function startBurst(count: number) {
+  const clock = new ManualClock();
+  const calls: (EventEmitter & { write: ReturnType<typeof vi.fn> })[] = [];
+  const open = () => {
+    const parts = { readableEnded: true, write: vi.fn(), cancel: vi.fn() };
+    const call = Object.assign(new EventEmitter(), parts);
+    calls.push(call);
+    return new CallStream({ address: "a:1", clock, call, watchLate: () => () => false });
+  };
+  const shared = new SharedCalls({ clock, open, clusterId: () => null });
+  const unary: (() => void)[] = [];
+  for (let nth = 0; nth < count; nth += 1) {
+    void shared.call(
+      { name: "readKey", request: { key: "k" }, message: noBytes },
+      { kind: "read", timeoutMs: 10_000 },
+      async () =>
+        new Promise((resolve) => unary.push(() => resolve({ batches: [], isWhole: true }))),
+    );
+  }
+  return { clock, calls, unary };
+}
+
+test("a burst waits for streams, even through a stall, instead of making unary calls", async () => {
+  const { clock, calls, unary } = startBurst(6000);
+  await clock.advance(3000);
+  for (const call of calls) call.emit("metadata");
+  const sent = calls.flatMap(({ write }) =>
+    write.mock.calls.flatMap(([wire]) => decodeCalls(wire)),
+  );
+  expect([calls.length, unary.length, sent.length]).toEqual([6, 14, 5986]);
+});
+
+test("a burst stops waiting for a stream that a later unary call has overtaken", async () => {
+  const { unary } = startBurst(100);
+  unary[0]?.();
+  await turns();
+  expect(unary).toHaveLength(9);
+  unary[8]?.();
+  await turns();
+  expect(unary).toHaveLength(100);
 });

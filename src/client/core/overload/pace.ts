@@ -210,17 +210,15 @@ export class Pace {
   #isAbovePeak(nowMs: number): boolean {
     const { offeredBefore, sentMs } = this.#last.sample;
     if (nowMs >= this.#peak.untilMs) return true;
-    return this.#offered - offeredBefore > excessMin * this.#peak.rate * (nowMs - sentMs);
+    const rate = (this.#isOverloaded(nowMs) ? 1 : excessMin) * this.#peak.rate;
+    return this.#offered - offeredBefore > rate * (nowMs - sentMs);
   }
 
-  /** Notes that a call can't be sent. The overload lasts while this happens and answers are slow. */
+  /** Notes that a call can't be sent. An overload lasts for as long as this keeps happening. */
   noteExcess(nowMs: number, timeoutMs: number): void {
     const untilMs = nowMs + 2 * scaleOf(timeoutMs);
     this.#sheddingUntilMs = untilMs;
-    const isOverloaded = this.#isOverloaded(nowMs)
-      ? !this.isQuick(this.#last.latencyMs, timeoutMs)
-      : this.#isAbovePeak(nowMs);
-    if (isOverloaded) this.#overloadedUntilMs = untilMs;
+    if (this.#isAbovePeak(nowMs)) this.#overloadedUntilMs = untilMs;
   }
 
   /** True if a call would probably time out. Without answers, the cluster may be back in time. */

@@ -206,6 +206,17 @@ test.each([
   expect(counts).toMatchObject({ readKey: calls, loop: 2 });
 });
 
+test("a read that is refused as overloaded is sent again, and starts no loop", async () => {
+  const { offsets, all } = await keyWith(3);
+  const refusals = [new ProglogError("overloaded", "No.")];
+  const counts = watchCalls({
+    readKey: async (one, send) =>
+      refusals.length > 0 ? Promise.reject(refusals.pop()) : send(one),
+  });
+  expect(await offsets()).toEqual(all);
+  expect(counts).toEqual({ readKey: 2 });
+});
+
 test("the loop has all of its time after a slow call", async () => {
   const { stream, cluster } = await keyWith(1);
   watchCalls({ readKey: async () => cluster.clock.sleep(300).then(lost) });

@@ -87,3 +87,26 @@ test("a consumer that the program has paused holds no place", async () => {
   expect((await Promise.all(firsts)).filter(({ done }) => !done)).toHaveLength(500);
   await client.close();
 });
+
+test("reads that have waited for a place avoid a server that has fallen silent meanwhile", async () => {
+  const clock = new ManualClock();
+  const headers = { "x-proglog-term": "1" };
+  const record = { offset: 0, message: "x", timestamp: "2026-01-31T12:00:00.000Z" };
+  let silentCount: number | undefined;
+  const fetch = async (url: unknown, init?: RequestInit) => {
+    if (silentCount === undefined || !String(url).startsWith("http://a"))
+      return Response.json(record, { headers });
+    silentCount += 1;
+    return new Promise<Response>((_, reject) => {
+      init?.signal?.addEventListener("abort", () => reject(new Error("aborted")));
+    });
+  };
+  const client = new HttpClient({ servers: ["http://a", "http://b"], fetch, clock });
+  await client.read(0);
+  silentCount = 0;
+  const reads = Promise.all(Array.from({ length: 400 }, async () => client.read(0)));
+  for (let nth = 0; nth < 15; nth += 1) await clock.advance(100);
+  expect(silentCount).toBeLessThan(300);
+  expect(await reads).toHaveLength(400);
+  await client.close();
+});

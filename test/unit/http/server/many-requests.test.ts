@@ -28,3 +28,11 @@ test("requests beyond a turn's share wait for the next turn, and keep their orde
   for (const run of due) run();
   expect((await client.closed()).match(/HTTP\/1\.1 201/g)).toHaveLength(count);
 });
+
+test("a health check is answered while other requests wait for their turn", async () => {
+  const gateway = await startGateway({}, undefined, undefined, { ...systemClock, defer: () => 0 });
+  new RawClient(gateway.port).send(Array.from({ length: count }, (_, at) => append(at)).join(""));
+  await eventually(() => gateway.node.endOffset > 0, "the first append");
+  const probe = "GET /livez HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
+  expect(await new RawClient(gateway.port).send(probe).closed()).toContain('"live":true');
+});

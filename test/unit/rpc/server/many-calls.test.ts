@@ -9,6 +9,7 @@ import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { resolveRpcOptions } from "../../../../src/rpc/options.js";
 import { CallGate } from "../../../../src/rpc/server/call-gate.js";
+import { bindings } from "../../../../src/wire/bindings.js";
 import { nodeLimits } from "../loopback.js";
 
 const numbers = Array.from({ length: 1000 }, (_, at) => at);
@@ -67,4 +68,14 @@ test("a stream that waits for its turn doesn't start once the node stops", async
   await mostPerTurn(ends);
   expect(handle.mock.calls.length).toBeLessThanOrEqual(200);
   expect(ends.at(-1)).toMatchObject({ code: 14 });
+});
+
+test("a worker's call overtakes a flood of other calls", async () => {
+  const started: number[] = [];
+  const serve = newGate().unary(async (request: number) => started.push(request));
+  for (const at of numbers) serve(callOf(at) as never, () => undefined);
+  const urgent = { ...callOf(-1), getPath: () => bindings.settleJobs.path, once: () => undefined };
+  serve(urgent as never, () => undefined);
+  await mostPerTurn(started);
+  expect(started.indexOf(-1)).toBeLessThanOrEqual(200);
 });

@@ -1,0 +1,44 @@
+/** A server that still answers, but slowly, gets longer tries instead of more of them. */
+import { expect, test, vi } from "vitest";
+
+import { AnswerTimes } from "../../../../src/client/core/overload/answer-times.js";
+import { readRules, withRetries } from "../../../../src/client/core/retries.js";
+import { sleep } from "../../../../src/common/clock.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import { ManualClock } from "../manual-clock.js";
+
+function start() {
+  const clock = new ManualClock();
+  const note = vi.fn();
+  const route = { answers: new AnswerTimes(clock), next: () => "a", note, pauseMs: () => 0 };
+  /** @returns The timeouts of the call's tries. */
+  const call = async (latencyMs: number, timeoutMs = 10_000): Promise<number[]> => {
+    const tries: number[] = [];
+    const limits = { signal: new AbortController().signal, deadlineMs: clock.now() + timeoutMs };
+    withRetries({ clock, route, rules: readRules }, limits, async (_, one) => {
+      tries.push(one.timeoutMs);
+      await sleep(clock, Math.min(latencyMs, one.timeoutMs));
+      if (latencyMs > one.timeoutMs) throw new ProglogError("unavailable", "Late.");
+    }).catch(() => undefined);
+    await clock.advance(Math.min(timeoutMs, latencyMs + 1));
+    return tries;
+  };
+  return { clock, note, call };
+}
+
+test("a try lasts longer after a slow answer, but leaves half of the time", async () => {
+  const { clock, call } = start();
+  expect([await call(400), await call(2000), await call(10)]).toEqual([[1000], [3200], [5000]]);
+  await clock.advance(3000);
+  expect(await call(10)).toEqual([1000]);
+});
+
+test.each([
+  [10, 1],
+  [400, 0],
+])("after an answer in %i ms, a timeout counts as %i failures of the server", async (ms, count) => {
+  const { note, call } = start();
+  await call(ms);
+  await call(Infinity, 500);
+  expect(note.mock.calls.filter(([, error]) => error !== undefined)).toHaveLength(count);
+});

@@ -1,0 +1,45 @@
+/** The bytes that a producer has in flight on a thin link. */
+import { expect, test } from "vitest";
+
+import type { AppendCall, Batch } from "../../../../src/client/core/appends/append-call.js";
+import type { Backlog } from "../../../../src/client/core/appends/backlog.js";
+import { PacedSending } from "../../../../src/client/core/appends/paced-sending.js";
+
+const limits = { batchBytesMax: 256 * 1024, batchRecordsMax: 4096 };
+const size = 10_000;
+const bytesPerMs = 1250;
+
+test("on a link with a quarter of the needed rate, appends are answered in time", () => {
+  const clock = { nowMs: 0, now: () => clock.nowMs };
+  const pace = new PacedSending<AppendCall>(clock);
+  const waiting: AppendCall[] = [];
+  const backlog = { exceeds: (bytes: number) => waiting.length * size > bytes };
+  const open: (Batch<AppendCall> & { answerMs: number })[] = [];
+  const counts = { good: 0, late: 0 };
+  for (; clock.nowMs < 6000; clock.nowMs += 2) {
+    const { nowMs } = clock;
+    const delivery = { mayBeApplied: false };
+    const call = { size, startMs: nowMs, deadlineMs: nowMs + 1000, delivery } as AppendCall;
+    waiting.push(call);
+    pace.noteOffered(call);
+    const [oldest] = open;
+    if (oldest !== undefined && oldest.answerMs <= nowMs) {
+      pace.noteAnswer(oldest);
+      open.shift();
+      for (const { deadlineMs } of nowMs > 2000 ? oldest.calls : [])
+        counts[nowMs <= deadlineMs ? "good" : "late"] += 1;
+    }
+    while (waiting[0] !== undefined && pace.isTooLate(waiting[0])) waiting.shift();
+    const state = { backlog: backlog as Backlog<AppendCall>, open };
+    const paced = open.length < 5 && waiting[0] && pace.limitsFor(waiting[0], state, limits);
+    if (!paced) continue;
+    const calls = waiting.splice(0, Math.max(1, Math.floor(paced.batchBytesMax / size)));
+    const bytes = calls.length * size;
+    const answerMs = Math.max(nowMs, open.at(-1)?.answerMs ?? 0) + bytes / bytesPerMs;
+    const batch = { calls, size: bytes, options: {}, answerMs } as unknown as (typeof open)[0];
+    open.push(batch);
+    pace.noteSent([batch], open);
+  }
+  expect(counts.good).toBeGreaterThan(0.9 * 500);
+  expect(counts.late).toBe(0);
+});

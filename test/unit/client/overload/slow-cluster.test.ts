@@ -1,0 +1,131 @@
+/** A cluster that is slow, or stalls, gets no more work, and the client refuses no more calls. */
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import type { ProglogError } from "../../../../src/index.js";
+import { TestCluster } from "../../../../src/testing/index.js";
+import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
+
+async function start(nodes: number) {
+  const cluster = await TestCluster.start({ nodes, seed: 1 });
+  onTestFinished(async () => cluster.close());
+  const client = cluster.client({ onWarning: () => undefined });
+  await client.createLog("a", { keys: true });
+  const log = client.log("a");
+  const options = { timeoutMs: 1000 };
+  let count = 0;
+  const calls = {
+    produce: async () => log.produce("x".repeat(5000), options),
+    update: async () => log.stream(`k${count++}`).update(() => "x", options),
+    last: async () => log.stream("k").last(options),
+    atomic: async () => client.produceAtomic([{ log, records: ["x"] }], options),
+  };
+  /** Starts 100 calls a second. @returns The errors. */
+  const offer = async (call: () => Promise<unknown>, seconds: number) => {
+    const results = [];
+    for (let nth = 0; nth < 100 * seconds; nth += 1) {
+      results.push(call().then(none, (error: ProglogError) => [error]));
+      await cluster.advance(10);
+    }
+    return (await Promise.all(results)).flat();
+  };
+  return { cluster, client, log, calls, offer };
+}
+
+const none = (): ProglogError[] => [];
+
+/** Counts the calls and consumers of all clients from now on. */
+function countCalls(): Record<string, number> {
+  const counts: Record<string, number> = {};
+  const note = (name: string) => (counts[name] = (counts[name] ?? 0) + 1);
+  const to = Reflect.get(SimulatedChannels.prototype, "to");
+  const spy = vi.spyOn(SimulatedChannels.prototype, "to");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(function (this: SimulatedChannels, address) {
+    const node = to.call(this, address);
+    return {
+      address,
+      produceBatch: () => node.produceBatch(),
+      consumeBatches: (request) => (note("consumer"), node.consumeBatches(request)),
+      read: async (...asked) => (note("read"), node.read(...asked)),
+      call: async (name, ...rest) => (note(name), node.call(name, ...rest)),
+    };
+  });
+  return counts;
+}
+
+test.each([
+  ["produce", 120],
+  ["update", 200],
+] as const)("%s succeeds after each write to the disk has come to take %i ms", async (kind, ms) => {
+  const { cluster, calls, offer } = await start(1);
+  await offer(calls[kind], 1.5);
+  cluster.node("n1").slowDisk({ ms });
+  expect(await offer(calls[kind], 4)).toEqual([]);
+});
+
+test("reads succeed on a link that takes most of their timeout", async () => {
+  const { cluster, calls, offer } = await start(3);
+  await offer(calls.last, 1.5);
+  cluster.network({ delayMs: [140, 150] });
+  expect(await offer(calls.last, 3)).toEqual([]);
+});
+
+test.each([1, 3])("a stalled leader of %i nodes turns no read into a consumer", async (nodes) => {
+  const { cluster, calls, offer } = await start(nodes);
+  await calls.last();
+  const counts = countCalls();
+  const leader = cluster.leader();
+  leader?.pause();
+  cluster.clock.setTimer(450, () => leader?.resume());
+  expect(await offer(calls.last, 1)).toEqual([]);
+  expect(counts).not.toHaveProperty("consumer");
+  expect(counts["readKey"]).toBe(100);
+  expect(counts["read"]).toBeLessThanOrEqual(nodes);
+});
+
+test("a read moves on from a follower that hangs, without a consumer", async () => {
+  const { cluster, calls, offer } = await start(3);
+  await calls.last();
+  const counts = countCalls();
+  cluster.followers()[0]?.pause();
+  expect(await offer(calls.last, 1)).toEqual([]);
+  expect(counts).not.toHaveProperty("consumer");
+});
+
+test("the first reads of a log share one lookup", async () => {
+  const { log } = await start(1);
+  const counts = countCalls();
+  await Promise.all(Array.from({ length: 100 }, async (_, nth) => log.stream(`k${nth}`).last()));
+  expect(counts).toMatchObject({ findLog: 1, readKey: 100 });
+});
+
+test("appends beyond the capacity fail unsent, and the others keep their order", async () => {
+  const { cluster, log, offer } = await start(1);
+  cluster.node("n1").slowDisk({ ms: 50 });
+  const producer = log.producer({ batchRecordsMax: 2, appendsInFlightMax: 1 });
+  const stored: number[] = [];
+  let count = 0;
+  const append = async (nth = count++) => {
+    await producer.produce(`${nth}`, { timeoutMs: 1000 });
+    stored.push(nth);
+  };
+  const errors = await offer(async () => append(), 5);
+  expect(stored.length).toBeGreaterThan(80);
+  const refused = errors.filter(({ outcome }) => outcome === "not_applied");
+  expect(refused.length).toBeGreaterThan(0.98 * errors.length);
+  expect(refused[0]).toMatchObject({ code: "overloaded", retryable: true });
+  const found = [];
+  for await (const record of log.consume()) found.push(Number(record.text()));
+  expect(found.filter((nth) => stored.includes(nth))).toEqual(stored);
+  expect(found.length - stored.length).toBeLessThanOrEqual(errors.length - refused.length);
+});
+
+test("atomic appends that have waited too long for a producer fail unsent", async () => {
+  const { cluster, calls } = await start(1);
+  await calls.atomic();
+  cluster.node("n1").slowDisk({ ms: 140 });
+  const results = await Promise.allSettled(Array.from({ length: 500 }, calls.atomic));
+  const errors = results.flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
+  expect(errors.length).toBeGreaterThan(100);
+  expect(errors.filter(({ outcome }) => outcome !== "not_applied")).toEqual([]);
+});

@@ -1,0 +1,127 @@
+/** When the throttle holds calls back, with a server that is modelled by its latency. */
+import { expect, test } from "vitest";
+
+import { paceRules } from "../../../../src/client/core/overload/pace.js";
+import { Throttle } from "../../../../src/client/core/overload/throttle.js";
+import { sleep } from "../../../../src/common/clock.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import { TestCluster } from "../../../../src/testing/index.js";
+
+const timeoutMs = 1000;
+const { signal } = new AbortController();
+
+interface Call {
+  readonly startMs: number;
+  waitMs?: number;
+  result?: "good" | "late" | ProglogError;
+}
+
+async function start() {
+  const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
+  const { clock } = cluster;
+  const lastError = () => new ProglogError("unavailable", "No node answers.");
+  const throttle = new Throttle({ clock, rules: paceRules.reads, outcome: null, lastError });
+  const server = { freeMs: 0, callMs: 10, delayMs: (): number => 0 };
+  const run = async (call: Call): Promise<void> => {
+    const deadlineMs = call.startMs + timeoutMs;
+    const permit =
+      throttle.tryEnter(timeoutMs) ?? (await throttle.enter(signal, timeoutMs, deadlineMs));
+    call.waitMs = clock.now() - call.startMs;
+    server.freeMs = Math.max(server.freeMs, clock.now()) + server.callMs;
+    const answerMs = server.freeMs + server.delayMs();
+    await sleep(clock, Math.min(answerMs, deadlineMs) - clock.now());
+    throttle.leave(permit, answerMs <= deadlineMs);
+    call.result = answerMs <= deadlineMs ? "good" : "late";
+  };
+  const offer = async (perSecond: number, seconds: number): Promise<Call[]> => {
+    const calls: Call[] = [];
+    while (calls.length < perSecond * seconds) {
+      const call: Call = { startMs: clock.now() };
+      calls.push(call);
+      run(call).catch((error: ProglogError) => (call.result = error));
+      await cluster.advance(1000 / perSecond);
+    }
+    return calls;
+  };
+  await offer(50, 2);
+  return { cluster, throttle, server, offer };
+}
+
+const good = (calls: readonly Call[]) => calls.filter(({ result }) => result === "good").length;
+const held = (calls: readonly Call[]) => calls.filter(({ waitMs }) => waitMs !== 0).length;
+
+test.each([2, 5])(
+  "%i times the capacity keeps most of it, and the excess is refused",
+  async (n) => {
+    const { cluster, offer } = await start();
+    await using _ = cluster;
+    await offer(n * 100, 2);
+    const during = await offer(n * 100, 3);
+    const after = await offer(50, 3);
+    await cluster.advance(timeoutMs);
+    expect(good(during)).toBeGreaterThan(0.8 * 300);
+    expect(during.filter(({ result }) => result === "late")).toEqual([]);
+    expect(during.find(({ result }) => result !== "good")?.result).toMatchObject({
+      code: "overloaded",
+      retryable: true,
+      message: expect.stringMatching(/wasn't sent.* busy/),
+    });
+    expect(good(after)).toBe(after.length);
+  },
+);
+
+test("a server that has become slow at any load holds no call back", async () => {
+  const { cluster, server, offer } = await start();
+  await using _ = cluster;
+  server.delayMs = () => 850;
+  expect(held(await offer(50, 8))).toBe(0);
+});
+
+test("a server that was always slow holds no call back when the load rises", async () => {
+  const { cluster, server, offer } = await start();
+  await using _ = cluster;
+  Object.assign(server, { callMs: 0, delayMs: () => 700 });
+  await offer(50, 6);
+  expect(held(await offer(500, 2))).toBe(0);
+});
+
+test("calls that hang by themselves hold no others back", async () => {
+  const { cluster, server, offer } = await start();
+  await using _ = cluster;
+  let count = 0;
+  Object.assign(server, { callMs: 1, delayMs: () => (count++ % 2 === 0 ? Infinity : 0) });
+  expect(held(await offer(300, 4))).toBe(0);
+});
+
+test("a trial call finds that the open ones wait for something else", async () => {
+  const { cluster, server, offer } = await start();
+  await using _ = cluster;
+  Object.assign(server, { callMs: 0, delayMs: () => Infinity });
+  expect(held(await offer(500, 0.4))).toBeGreaterThan(0);
+  server.delayMs = () => 1;
+  const [call] = await offer(1, 1);
+  expect(call?.result).toBe("good");
+  expect(call?.waitMs).toBeLessThan(timeoutMs / 2);
+});
+
+test("if nothing answers, the error names the cause instead of the load", async () => {
+  const { cluster, server, offer } = await start();
+  await using _ = cluster;
+  server.delayMs = () => Infinity;
+  await offer(200, 4);
+  const calls = await offer(200, 2);
+  expect(calls.find(({ result }) => result instanceof Error)?.result).toMatchObject({
+    code: "unavailable",
+    message: expect.stringMatching(/^No node answers\. The call wasn't sent/),
+  });
+});
+
+test("a signal ends a wait", async () => {
+  const { cluster, throttle, offer } = await start();
+  await using _ = cluster;
+  await offer(500, 1);
+  const caller = new AbortController();
+  const waiting = throttle.enter(caller.signal, timeoutMs, cluster.clock.now() + timeoutMs);
+  caller.abort("left");
+  await expect(waiting).rejects.toBe("left");
+});
