@@ -3,6 +3,7 @@
  * limits for all clients together.
  */
 import type { Call } from "../common/api/operations.js";
+import { BusyLoop, saturated } from "../common/busy-loop.js";
 import type { Clock } from "../common/clock.js";
 import { Semaphore } from "../common/semaphore.js";
 import type { WorkBudget } from "../common/work-budget.js";
@@ -68,6 +69,7 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     options,
     /** True once the HTTP server is stopping. Answers then close their connection. */
     isClosing,
+    loop: new BusyLoop(clock, saturated),
     /** Divides the event loop's time between exchanges that write many records, or large ones. */
     lane: services.budget.lane("http-reads"),
     /** Like `lane`, for appends with large bodies. It's separate so that reads don't delay them. */

@@ -6,13 +6,11 @@
  * A "step" is a callback that proposes writes. Invariants: steps run in the order in which they
  * were added. A step is delayed only while an earlier entry is in flight, and for at most `gapMs`.
  */
+import { BusyLoop } from "../common/busy-loop.js";
 import type { Clock, Timer } from "../common/clock.js";
 
 const gapMs = 12;
-/**
- * The event loop counts as loaded if its utilization reaches `share`, measured over at least `ms`.
- */
-const load = { share: 0.6, ms: 50 };
+const loaded = { share: 0.6, periodMs: 50 };
 
 export class ProposalBatcher {
   readonly #clock: Clock;
@@ -20,11 +18,12 @@ export class ProposalBatcher {
   readonly #held: (() => void)[] = [];
   #timer: Timer | undefined;
   #ranMs = -Infinity;
-  #loadSample = { nowMs: -Infinity, activeMs: 0, isLoaded: false };
+  readonly #loop: BusyLoop;
 
   /** @param hasBacklog True if an entry is in flight, and many writes wait for their answers. */
   constructor(clock: Clock, hasBacklog: () => boolean) {
     this.#clock = clock;
+    this.#loop = new BusyLoop(clock, loaded);
     this.#hasBacklog = hasBacklog;
   }
 
@@ -38,21 +37,14 @@ export class ProposalBatcher {
       this.#held.push(step);
       const nowMs = this.#clock.now();
       const leftMs = Math.floor(this.#ranMs + gapMs - nowMs);
-      if (leftMs <= 0 || !this.#hasBacklog() || !this.#isLoaded(nowMs)) this.release();
+      if (leftMs <= 0 || !this.#hasBacklog() || !this.#isLoaded) this.release();
       else this.#timer ??= this.#clock.setTimer(leftMs, () => this.release());
     });
   }
 
-  #isLoaded(nowMs: number): boolean {
-    // A simulated clock can't measure load. Assume load, so that simulations exercise the delays.
-    if (this.#clock.activeMs === undefined) return true;
-    const passedMs = nowMs - this.#loadSample.nowMs;
-    if (passedMs >= load.ms) {
-      const activeMs = this.#clock.activeMs();
-      const isLoaded = activeMs - this.#loadSample.activeMs >= load.share * passedMs;
-      this.#loadSample = { nowMs, activeMs, isLoaded };
-    }
-    return this.#loadSample.isLoaded;
+  /** A simulated clock can't measure load. Assume load, so that simulations exercise the delays. */
+  get #isLoaded(): boolean {
+    return this.#clock.activeMs === undefined || this.#loop.isBusy;
   }
 
   /** Releases the delayed steps if the backlog has cleared. Call it after entries were applied. */

@@ -88,9 +88,12 @@ export function encodeAnswer({ id, kind, body }: AnswerItem): Buffer {
   return writer.finish();
 }
 
-/** @throws ProglogError `invalid-request` */
-export function decodeAnswers(wire: Buffer): AnswerItem[] {
-  return itemsIn(wire, (reader) => {
+/** A `CallsResponse` that has only the field `busy`. */
+export const busyMark: Buffer = Buffer.from([2 << 3, 1]);
+
+/** @param onBusy Called if the message has that mark. @throws ProglogError `invalid-request` */
+export function decodeAnswers(wire: Buffer, onBusy?: () => void): AnswerItem[] {
+  const read = (reader: FieldReader): AnswerItem => {
     const answer: Draft<AnswerItem> = { id: 0, kind: 0, body: noBytes };
     for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
       if (field === 1) answer.id = reader.uint32("id");
@@ -99,7 +102,8 @@ export function decodeAnswers(wire: Buffer): AnswerItem[] {
       else reader.skip();
     }
     return answer;
-  });
+  };
+  return itemsIn(wire, read, onBusy);
 }
 
 /** Joins buffers, without copying a single one. */
@@ -113,12 +117,17 @@ function itemWriter(bytes: number): FieldWriter {
   return writer;
 }
 
-function itemsIn<Item>(wire: Buffer, read: (reader: FieldReader) => Item): Item[] {
+function itemsIn<Item>(
+  wire: Buffer,
+  read: (reader: FieldReader) => Item,
+  onBusy?: () => void,
+): Item[] {
   const reader = new FieldReader(wire);
   const items: Item[] = [];
   for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
     if (field === 1) items.push(read(reader.message()));
-    else reader.skip();
+    else if (field !== 2 || onBusy === undefined) reader.skip();
+    else if (reader.uint64() !== 0) onBusy();
   }
   return items;
 }

@@ -10,6 +10,7 @@ import type { Call } from "../../common/api/operations.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { RpcCallOptions } from "../../wire/call-options.js";
 import type { BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.js";
+import type { ConnectionParts } from "../../wire/node-connection.js";
 import type { Consistency } from "../core/options/read-options.js";
 import type { TokenSource } from "../core/token.js";
 
@@ -111,18 +112,17 @@ export interface NodeCalls extends RecordCalls {
   readonly call: Call<CallLimits & { readonly isForAnybody?: boolean }>;
 }
 
+/** What the connections ask about the members, and report of them. */
+export type MemberHooks = Pick<ConnectionParts, "isMember" | "onBusy">;
+
 /** The connections to all nodes. */
 export interface ClientChannels {
   /** Only if the token is a function. */
   readonly tokens?: Pick<TokenSource, "epoch" | "denied">;
   /** @throws ProglogError `unavailable` once closed. */
   to(address: string): NodeCalls;
-  /**
-   * Makes all calls name this cluster, so that the nodes of other clusters refuse them.
-   *
-   * @param isMember True for a member's own address.
-   */
-  nameCluster?(clusterId: () => string | null, isMember?: (address: string) => boolean): void;
+  /** Makes all calls name this cluster, so that the nodes of other clusters refuse them. */
+  nameCluster?(clusterId: () => string | null, members?: MemberHooks): void;
   /** The addresses behind a host name, if it has several. Ends soon, and never rejects. */
   resolve?(address: string): Promise<readonly string[]>;
   /** Closes the connections to all addresses except these. */

@@ -13,6 +13,7 @@ const exposedHeaders = [
   ...["X-Proglog-Key", "X-Proglog-Headers", "X-Proglog-Headers-Omitted", "X-Proglog-Log"],
   "X-Proglog-Partitions",
   "X-Proglog-Position",
+  "X-Proglog-Busy",
   ...["X-Proglog-Key-Bytes", "X-Proglog-Header-List", "X-Proglog-Null", "X-Proglog-Produced-At-Ms"],
   "X-Proglog-Removed",
   "X-Proglog-Keys-May-Be-Missing",

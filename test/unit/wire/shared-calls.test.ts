@@ -4,10 +4,10 @@ import { EventEmitter } from "node:events";
 import { expect, test, vi } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
-import { AnswerKind, ProduceError } from "../../../src/gen/log/v1/log.js";
+import { AnswerKind, CallsResponse, ProduceError } from "../../../src/gen/log/v1/log.js";
 import { produceErrorFrom } from "../../../src/rpc/server/grpc-errors.js";
 import { CallStream, streamIdleMs } from "../../../src/wire/call-stream.js";
-import { decodeCalls, encodeAnswer, noBytes } from "../../../src/wire/calls-codec.js";
+import { busyMark, decodeCalls, encodeAnswer, noBytes } from "../../../src/wire/calls-codec.js";
 import { SharedCalls } from "../../../src/wire/shared-calls.js";
 import { ManualClock, turns } from "../client/manual-clock.js";
 
@@ -19,6 +19,7 @@ async function start(isDirect = false) {
     write: vi.fn<(wire: Buffer) => void>(),
     cancel: vi.fn(),
   });
+  const onBusy = vi.fn();
   const open = vi.fn(
     () =>
       new CallStream({
@@ -27,6 +28,7 @@ async function start(isDirect = false) {
         call,
         watchLate: () => () => false,
         isDirect: () => isDirect,
+        onBusy,
       }),
   );
   const shared = new SharedCalls({ clock, open, clusterId: () => null });
@@ -37,7 +39,7 @@ async function start(isDirect = false) {
       async () => Promise.resolve({ batches: [], isWhole: true }),
     );
   while (open.mock.calls.length === 0) await read();
-  return { clock, call, open, read };
+  return { clock, call, open, read, onBusy };
 }
 
 test("an idle stream ends, and leaves no timer that keeps a process alive", async () => {
@@ -126,6 +128,17 @@ test("a timeout doesn't end a stream to a member's own address", async () => {
   await clock.advance(1000);
   await reading;
   expect(call.cancel).not.toHaveBeenCalled();
+});
+
+test("a node's word that it's busy is passed on, with the answers beside it", async () => {
+  const { call, read, onBusy } = await start();
+  call.emit("metadata");
+  const reading = read();
+  const wire = Buffer.concat([busyMark, answerTo(1)]);
+  call.emit("data", wire);
+  await reading;
+  expect(onBusy).toHaveBeenCalledOnce();
+  expect(CallsResponse.decode(wire)).toMatchObject({ busy: true, answers: [{ id: 1 }] });
 });
 
 /** Starts a burst of calls, whose unary ones get their answers only by hand. */

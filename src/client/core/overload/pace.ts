@@ -2,10 +2,10 @@
  * Estimates how much of one kind of work the cluster answers in time (ADR-0122).
  *
  * Latency alone proves nothing, because a slow disk or a long link is slow at any load. So there is
- * no limit unless the latency is well above its recent minimum, and the program offers more than
- * the cluster has recently answered. Even then, the limit only keeps out what would time out. Once
- * that has happened, the cluster counts as overloaded, and the limit keeps the latency at a share
- * of the timeout.
+ * usually no limit. If a node says that it's busy, the limit keeps the latency at a share of the
+ * timeout. A thin link or an older node says nothing. Then the latency must be well above its recent
+ * minimum, and the program must offer more than the cluster has recently answered. Even so, the
+ * limit only keeps out what would time out. Once that has happened, it follows the latency too.
  *
  * A round ends with the first answer to a request that was sent during it. So a round has the
  * latency of its quickest request, and single slow requests change nothing.
@@ -41,8 +41,8 @@ export interface PaceRules {
  * take twice as long as the last one, depending on when the disk's next sync starts.
  */
 export const paceRules = {
-  reads: { backlogShare: 0.6, targetShare: 0.3, waitShare: 0.2, margin: 1.5 },
-  updates: { backlogShare: 1, targetShare: 0.35, waitShare: 0.2, margin: 1.5 },
+  reads: { backlogShare: 0.6, targetShare: 0.35, waitShare: 0.2, margin: 1.5 },
+  updates: { backlogShare: 1, targetShare: 0.4, waitShare: 0.2, margin: 1.5 },
   appends: { backlogShare: 1, targetShare: 0.25, waitShare: 0.5, margin: 3 },
 } as const satisfies Record<string, PaceRules>;
 
@@ -50,6 +50,8 @@ export const paceRules = {
 const timeoutMsMax = 2000;
 /** A longer backlog would delay other clients, even if it ends within a long timeout. */
 const backlogMsMax = { share: 1 / 2, leastMs: 5000 };
+/** The latency to keep while the load is one that the cluster has recently answered. */
+const looseShare = 0.65;
 /** The minimum latency covers one or two such periods. */
 const basePeriodMs = 2000;
 /** The peak throughput is that of the best period, and is remembered for a while. */
@@ -74,6 +76,7 @@ const noRound: Round = {
 
 export class Pace {
   readonly #rules: PaceRules;
+  readonly #isNodeBusy: () => boolean;
   #last = { ...noRound };
   #previous = noRound;
   #roundStartMs = -Infinity;
@@ -86,11 +89,13 @@ export class Pace {
   /** Until then, calls need a margin, because one has had too little time left. */
   #sheddingUntilMs = -Infinity;
   #period = { startMs: -Infinity, answeredBefore: 0 };
-  #peak = { rate: 0, untilMs: -Infinity };
-  /** Under overload: a latency that stays with almost nothing in flight, or 0. */
+  /** The throughput of the recent periods. */
+  #rates: readonly { readonly rate: number; readonly untilMs: number }[] = [];
+  /** The latency with almost nothing in flight, unless a later round was quicker. */
   #floorMs = 0;
 
-  constructor(rules: PaceRules) {
+  constructor(rules: PaceRules, isNodeBusy = (): boolean => false) {
+    this.#isNodeBusy = isNodeBusy;
     this.#rules = rules;
   }
 
@@ -139,10 +144,8 @@ export class Pace {
   #endPeriod(nowMs: number): void {
     const { startMs, answeredBefore } = this.#period;
     const rate = (this.#answered - answeredBefore) / (nowMs - startMs);
-    const earlier = nowMs < this.#peak.untilMs ? this.#peak.rate : 0;
-    // A steady rate varies a little, and must still renew the peak.
-    if (excessMin * rate >= earlier)
-      this.#peak = { rate: Math.max(rate, earlier), untilMs: nowMs + peak.memoryMs };
+    const recent = this.#rates.filter(({ untilMs }) => untilMs > nowMs);
+    this.#rates = [...recent, { rate, untilMs: nowMs + peak.memoryMs }];
     this.#period = { startMs: nowMs, answeredBefore: this.#answered };
   }
 
@@ -157,10 +160,9 @@ export class Pace {
     this.#last = { sample, latencyMs, rate: 0 };
     this.#roundStartMs = nowMs;
     this.#firstSentMs = undefined;
-    if (this.#isOverloaded(nowMs)) {
-      if (sample.isUnloaded && latencyMs < Infinity) this.#floorMs = this.#lastingMs;
-    } else if (nowMs >= this.#base.untilMs) {
-      // This never happens under overload, when the new minimum would be the delay of a queue.
+    if (sample.isUnloaded && latencyMs < Infinity) this.#floorMs = this.#lastingMs;
+    // Under overload, a new minimum would be the delay of a queue.
+    if (nowMs >= this.#base.untilMs && !this.isOverloaded(nowMs)) {
       const olderMs = nowMs < this.#base.untilMs + basePeriodMs ? this.#base.ms : Infinity;
       this.#base = { ms: Infinity, olderMs, untilMs: nowMs + basePeriodMs };
     }
@@ -175,7 +177,7 @@ export class Pace {
     last.rate = Math.max(last.rate, rate);
   }
 
-  #isOverloaded(nowMs: number): boolean {
+  isOverloaded(nowMs: number): boolean {
     return nowMs < this.#overloadedUntilMs;
   }
 
@@ -187,10 +189,15 @@ export class Pace {
   /** How much may be in flight when a call with this timeout is sent. Usually Infinity. */
   limit(nowMs: number, timeoutMs: number, leftMs = timeoutMs): number {
     const { targetShare, backlogShare } = this.#rules;
-    if (this.#isOverloaded(nowMs)) {
+    const scaleMs = scaleOf(timeoutMs);
+    const isOverloaded = this.isOverloaded(nowMs);
+    if (isOverloaded || (this.#hasWaited(nowMs, scaleMs / 10) && this.#isNodeBusy())) {
+      const share = this.#isTooMuch(nowMs, timeoutMs) ? targetShare : looseShare;
       const usualMs = Math.min(1.5 * this.#baseMs, timeoutMs / 2);
-      const targetMs = Math.max(targetShare * scaleOf(timeoutMs), usualMs, 1.5 * this.#floorMs);
-      return this.#last.rate * targetMs;
+      // At a busy node, even a single call waits for those of other clients.
+      const floorMs = Math.min(1.5 * this.#floorMs, this.#isNodeBusy() ? timeoutMs / 2 : Infinity);
+      const targetMs = Math.max(share * scaleMs, usualMs, floorMs);
+      return (isOverloaded ? this.#last.rate : this.#rate) * targetMs;
     }
     if (!this.#isQueueing(nowMs, timeoutMs)) return Infinity;
     const mostMs = Math.max(backlogMsMax.leastMs, backlogMsMax.share * timeoutMs);
@@ -198,27 +205,36 @@ export class Pace {
   }
 
   #isQueueing(nowMs: number, timeoutMs: number): boolean {
-    const { latencyMs, sample } = this.#last;
     const slowMs = 1.5 * this.#baseMs + scaleOf(timeoutMs) / 10;
-    const isSlow =
-      latencyMs > timeoutMs ||
-      (!sample.isUnloaded && latencyMs > slowMs) ||
-      (this.hasAnswers && nowMs - (this.#firstSentMs ?? nowMs) > slowMs);
-    return isSlow && nowMs - this.#roundStartMs <= 2 * timeoutMs && this.#isAbovePeak(nowMs);
+    const isSlow = this.#last.latencyMs > timeoutMs || this.#hasWaited(nowMs, slowMs);
+    return (
+      isSlow && nowMs - this.#roundStartMs <= 2 * timeoutMs && this.#isTooMuch(nowMs, timeoutMs)
+    );
   }
 
-  #isAbovePeak(nowMs: number): boolean {
+  /** True if the last round took this long under load, or the current one already has. */
+  #hasWaited(nowMs: number, slowMs: number): boolean {
+    const { latencyMs, sample } = this.#last;
+    if (!sample.isUnloaded && latencyMs > slowMs) return true;
+    return this.hasAnswers && nowMs - (this.#firstSentMs ?? nowMs) > slowMs;
+  }
+
+  /** True if the load is above the recent peak, or if nothing succeeds in time anyway. */
+  #isTooMuch(nowMs: number, timeoutMs: number): boolean {
+    if (this.#lastingMs > timeoutMs) return true;
     const { offeredBefore, sentMs } = this.#last.sample;
-    if (nowMs >= this.#peak.untilMs) return true;
-    const rate = (this.#isOverloaded(nowMs) ? 1 : excessMin) * this.#peak.rate;
-    return this.#offered - offeredBefore > rate * (nowMs - sentMs);
+    const offeredRate = (this.#offered - offeredBefore) / Math.max(1, nowMs - sentMs);
+    const factor = this.isOverloaded(nowMs) ? 1 : excessMin;
+    return this.#rates.every(
+      ({ rate, untilMs }) => untilMs <= nowMs || offeredRate > factor * rate,
+    );
   }
 
   /** Notes that a call can't be sent. An overload lasts for as long as this keeps happening. */
   noteExcess(nowMs: number, timeoutMs: number): void {
     const untilMs = nowMs + 2 * scaleOf(timeoutMs);
     this.#sheddingUntilMs = untilMs;
-    if (this.#isAbovePeak(nowMs)) this.#overloadedUntilMs = untilMs;
+    if (this.#isTooMuch(nowMs, timeoutMs)) this.#overloadedUntilMs = untilMs;
   }
 
   /** True if a call would probably time out. Without answers, the cluster may be back in time. */

@@ -105,8 +105,10 @@ test("reads that have waited for a place avoid a server that has fallen silent m
   await client.read(0);
   silentCount = 0;
   const reads = Promise.all(Array.from({ length: 400 }, async () => client.read(0)));
-  for (let nth = 0; nth < 15; nth += 1) await clock.advance(100);
+  let count = 0;
+  void reads.then(({ length }) => (count = length));
+  for (let nth = 0; nth < 50 && count === 0; nth += 1) await clock.advance(100);
   expect(silentCount).toBeLessThan(300);
-  expect(await reads).toHaveLength(400);
+  expect(count).toBe(400);
   await client.close();
 });

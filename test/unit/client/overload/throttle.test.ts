@@ -19,8 +19,11 @@ interface Call {
 async function start() {
   const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
   const { clock } = cluster;
-  const lastError = () => new ProglogError("unavailable", "No node answers.");
-  const throttle = new Throttle({ clock, rules: paceRules.reads, outcome: null, lastError });
+  const transport = {
+    lastError: new ProglogError("unavailable", "No node answers."),
+    isBusy: false,
+  };
+  const throttle = new Throttle({ clock, rules: paceRules.reads, outcome: null, transport });
   const server = { freeMs: 0, callMs: 10, delayMs: (): number => 0 };
   const run = async (call: Call): Promise<void> => {
     const deadlineMs = call.startMs + timeoutMs;
@@ -44,7 +47,7 @@ async function start() {
     return calls;
   };
   await offer(50, 2);
-  return { cluster, throttle, server, offer };
+  return { cluster, throttle, transport, server, offer };
 }
 
 const good = (calls: readonly Call[]) => calls.filter(({ result }) => result === "good").length;
@@ -69,6 +72,17 @@ test.each([2, 5])(
     expect(good(after)).toBe(after.length);
   },
 );
+
+test.each([false, true])("a loss of capacity is noticed early if busy is %s", async (isBusy) => {
+  const { cluster, transport, server, offer } = await start();
+  await using _ = cluster;
+  transport.isBusy = isBusy;
+  server.callMs = 40;
+  const calls = await offer(50, 4);
+  await cluster.advance(timeoutMs);
+  const lateCount = calls.filter(({ result }) => result === "late").length;
+  expect(lateCount < 25).toBe(isBusy);
+});
 
 test("a server that has become slow at any load holds no call back", async () => {
   const { cluster, server, offer } = await start();
