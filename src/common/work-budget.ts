@@ -25,6 +25,7 @@ export type LaneName =
   | "grpc-calls"
   | "grpc-reads"
   | "urgent-calls"
+  | "commits"
   | "grpc-answers"
   | "http-calls"
   | "http-appends"

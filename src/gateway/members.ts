@@ -182,7 +182,7 @@ export class GatewayMembers {
   /** How much longer than usual the least delayed member took for its latest status. */
   get statusDelayMs(): number {
     let delayMs = statusMsMax;
-    for (const status of this.#answers.values()) {
+    for (const status of this.#answering()) {
       const { lastMs = 0, leastMs = 0 } = this.#latencies.get(status) ?? {};
       delayMs = Math.min(delayMs, lastMs - leastMs);
     }

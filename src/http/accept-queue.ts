@@ -23,7 +23,7 @@ const restMsMax = 150;
 const shortTurnMs = 25;
 /** Before the queue has lasted this long, a closed connection may be one that needs no answer. */
 const lastingMs = 500;
-/** If no caller has given up for this long, the queue would grow beyond a health check's timeout. */
+/** If no caller has given up for this long, a health check may soon time out in the queue. */
 const patientMs = 2000;
 
 interface ConnectionHandle {
@@ -104,7 +104,7 @@ export class AcceptQueue {
     });
   }
 
-  /** Reads what has arrived, up to a limit. True if the caller has closed or reset the connection. */
+  /** Reads what has arrived, up to a limit. True if the caller has closed the connection. */
   #isClosed({ fd }: ConnectionHandle): boolean {
     const buffer = this.#buffer;
     let bytes = 0;

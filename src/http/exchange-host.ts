@@ -76,8 +76,6 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     appendLane: services.budget.lane("http-appends"),
     /** Like `lane`, for dispatching and answering requests. Thousands may arrive at once. */
     callLane: services.budget.lane("http-calls"),
-    /** Like `callLane`, for the requests that must get through during a flood. */
-    urgentLane: services.budget.lane("urgent-calls"),
     /** Bytes of large responses that clients haven't read yet. */
     answerBytes: new Budget(options.answerBytesInFlightMax),
     /** Bytes of request bodies in memory. */

@@ -51,8 +51,7 @@ const lingerBytesMax = 32 * 1024 * 1024;
 const lingerMs = 2_000;
 const appendPath = /^\/(?:[Dd]ata|logs\/[^/]+\/data|dashboard\/append)\/?$/;
 /** Health checks, and the requests of workers and cursors. They never wait behind new work. */
-const urgentPath =
-  /^\/(?:livez|readyz|logs\/[^/]+\/(?:queues\/[^/]+\/(?:take|settle)|cursors\/.+))$/;
+const urgentPath = /^\/(?:livez|readyz|logs\/[^/]+\/(?:cursors\/.+|queues\/.+\/(?:take|settle)))$/;
 const bodyParameter = /(?:^|&)body(?:[=&]|$)/;
 
 interface ExchangeParts {
@@ -246,7 +245,9 @@ export class Exchange {
 
   /** The lane in which the request is dispatched and answered. */
   get lane(): Lane {
-    return urgentPath.test(this.path) ? this.host.urgentLane : this.host.callLane;
+    const { budget, callLane } = this.host;
+    if (this.path === "/appends") return budget.lane("commits");
+    return urgentPath.test(this.path) ? budget.lane("urgent-calls") : callLane;
   }
 
   get isHead(): boolean {

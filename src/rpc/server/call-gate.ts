@@ -24,7 +24,7 @@ import { status } from "@grpc/grpc-js";
 
 import { ProglogError } from "../../common/errors.js";
 import { callWork } from "../../common/work-budget.js";
-import type { Lane, WorkBudget } from "../../common/work-budget.js";
+import type { Lane, LaneName, WorkBudget } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
 import type { NodeIdentity } from "../../service/api.js";
@@ -32,6 +32,7 @@ import { StreamPermits } from "../../service/records/stream-permits.js";
 import type { StreamKind, StreamRefusals } from "../../service/records/stream-permits.js";
 import { bindings, methodOf } from "../../wire/bindings.js";
 import { callsPath } from "../../wire/calls-codec.js";
+import { produceBatchMethod } from "../../wire/log-codec.js";
 import { forwardedKey, localKey } from "../../wire/node-connection.js";
 import type { RpcOptions } from "../options.js";
 import { Admissions } from "./access-check.js";
@@ -136,13 +137,17 @@ export const clientGone = new ProglogError("unavailable", "The client has discon
 
 /**
  * The calls that never wait behind new work: those that finish work or keep a lease, those that ask
- * whether the node is alive, and the stream without which calls cost more.
+ * whether the node is alive, and the streams that a client would otherwise open again and again.
  */
-const urgentPaths: ReadonlySet<string> = new Set([
-  callsPath,
-  ...(["takeJobs", "settleJobs", "changeCursor", "status"] as const).map(
-    (name) => bindings[name].path,
-  ),
+const ownLanes: ReadonlyMap<string, LaneName> = new Map([
+  [bindings.takeJobs.path, "urgent-calls"],
+  [bindings.settleJobs.path, "urgent-calls"],
+  [bindings.changeCursor.path, "urgent-calls"],
+  [bindings.status.path, "urgent-calls"],
+  [callsPath, "urgent-calls"],
+  [produceBatchMethod.path, "urgent-calls"],
+  [bindings.produceAtomic.path, "commits"],
+  [bindings.produceAtomics.path, "commits"],
 ]);
 
 export class CallGate {
@@ -151,7 +156,7 @@ export class CallGate {
   readonly #identify: () => NodeIdentity;
   readonly #admissions: Admissions;
   readonly #tracer: Tracer | undefined;
-  readonly #lanes: Readonly<Record<"usual" | "urgent" | "answers", Lane>> | undefined;
+  readonly #budget: GateExtras["budget"];
   readonly #streams = new Set<AbortController>();
   readonly #permits: StreamPermits;
   /** Number of open streams of services that `guard` wrapped. */
@@ -179,11 +184,7 @@ export class CallGate {
     this.#identify = identify;
     this.#admissions = admissions;
     this.#tracer = tracer;
-    this.#lanes = budget && {
-      usual: budget.lane("grpc-calls"),
-      urgent: budget.lane("urgent-calls"),
-      answers: budget.lane("grpc-answers"),
-    };
+    this.#budget = budget;
     this.#permits = new StreamPermits(streamRefusals);
   }
 
@@ -263,7 +264,7 @@ export class CallGate {
       }
       const response = await inTurn(this.#laneOf(call.path), () => handle(context), context.signal);
       // The work is done, so its answer doesn't wait behind new calls.
-      const turn = this.#lanes?.answers.take(callWork);
+      const turn = this.#budget?.lane("grpc-answers").take(callWork);
       if (turn !== undefined) await turn;
       if (span !== undefined) endCall(span);
       return response;
@@ -400,7 +401,7 @@ export class CallGate {
   }
 
   #laneOf(path: string): Lane | undefined {
-    return this.#lanes?.[urgentPaths.has(path) ? "urgent" : "usual"];
+    return this.#budget?.lane(ownLanes.get(path) ?? "grpc-calls");
   }
 
   #admitted(call: AnyCall): AdmittedCall {

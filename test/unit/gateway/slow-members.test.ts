@@ -16,13 +16,14 @@ import { ManualClock } from "../client/manual-clock.js";
 import { anybody } from "../service/calls.js";
 import { GatewayWorld } from "./gateway-world.js";
 
+const value = Buffer.from("x");
 const page = { from: { kind: "earliest" }, limit: 2, bytesMax: 1000 } as const;
 
 /** @param delayMs How long the nth read takes. A stream's first batch is always quick. */
 async function start(memberCount: number, delayMs: (nth: number) => number) {
   const [world, clock] = [new GatewayWorld(memberCount), new ManualClock()];
   const tries: CallLimits[] = [];
-  const link = { isThin: false };
+  const link = { isThin: false, statusMs: 0 };
   const wait = async (limits: CallLimits): Promise<void> => {
     const ms = delayMs(tries.push(limits) - 1);
     limits.onSent?.(() => () => link.isThin);
@@ -37,6 +38,7 @@ async function start(memberCount: number, delayMs: (nth: number) => number) {
       wait(limits).then(async () => to(address).read(request, limits)),
     call: async (name, request, limits) => {
       if (name === "listKeys") await wait(limits);
+      if (name === "status" && link.statusMs > 0) await sleep(clock, link.statusMs);
       return to(address).call(name, request, limits);
     },
     consumeBatches: ({ offset: from }) => {
@@ -98,6 +100,34 @@ describe.each(["a record", "a page of keys", "a page of records"] as const)("%s"
     expect(await after(10_000, read)).toBe("unavailable");
   });
 });
+
+test("a late read still counts as a local one while all members are busy", async () => {
+  const { reads, after, link } = await start(3, () => 300);
+  link.statusMs = 200;
+  await after(1000, Promise.resolve());
+  const beforeCold = vi.fn(async () => undefined);
+  expect(await after(400, reads["a record"]({ beforeCold }))).toBe("served");
+  expect(beforeCold).not.toHaveBeenCalled();
+});
+
+test.each([
+  [true, 7, 10],
+  [true, 12, 13],
+  [false, 7, 2],
+])(
+  "a key's newest record needs a stream unless it's whole: %s, at %i",
+  async (isWhole, at, next) => {
+    const { log, after, world } = await start(1, () => 1);
+    const batch = { offset: at, count: 1, timestampMs: 1, records: encodeRecords([{ value }]) };
+    world.answers.readKey = async () => ({ batches: [batch], isWhole });
+    world.answers.findLog = async () => ({ keys: true }) as never;
+    const read = log.list({ ...page, match: { key: "k", last: 1 } });
+    await after(50, read);
+    expect(await read).toMatchObject(
+      isWhole ? { records: [{ offset: at }], next, endOffset: next } : { next },
+    );
+  },
+);
 
 test("the first answer cancels the other tries, and no further one starts", async () => {
   const { reads, after, tries } = await start(3, () => 1500);

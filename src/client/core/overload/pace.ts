@@ -3,9 +3,9 @@
  *
  * Latency alone proves nothing, because a slow disk or a long link is slow at any load. So there is
  * usually no limit. If a node says that it's busy, the limit keeps the latency at a share of the
- * timeout. A thin link or an older node says nothing. Then the latency must be well above its recent
- * minimum, and the program must offer more than the cluster has recently answered. Even so, the
- * limit only keeps out what would time out. Once that has happened, it follows the latency too.
+ * timeout. A thin link or an older node says nothing. Then the latency must be well above its
+ * recent minimum, and the program must offer more than the cluster has recently answered. Even so,
+ * the limit only keeps out what would time out. Once that has happened, it follows the latency too.
  *
  * A round ends with the first answer to a request that was sent during it. So a round has the
  * latency of its quickest request, and single slow requests change nothing.
@@ -46,7 +46,7 @@ export const paceRules = {
   appends: { backlogShare: 1, targetShare: 0.25, waitShare: 0.5, margin: 3 },
 } as const satisfies Record<string, PaceRules>;
 
-/** Beyond this, a longer timeout raises neither the latency to keep, nor that of a queue's start. */
+/** A longer timeout raises no target or threshold, because other clients may be impatient. */
 const timeoutMsMax = 2000;
 /** A longer backlog would delay other clients, even if it ends within a long timeout. */
 const backlogMsMax = { share: 1 / 2, leastMs: 5000 };

@@ -208,10 +208,9 @@ test.each([
 
 test("a read that is refused as overloaded is sent again, and starts no loop", async () => {
   const { offsets, all } = await keyWith(3);
-  const refusals = [new ProglogError("overloaded", "No.")];
-  const counts = watchCalls({
-    readKey: async (one, send) =>
-      refusals.length > 0 ? Promise.reject(refusals.pop()) : send(one),
+  const refusal = new ProglogError("overloaded", "No.");
+  const counts: Record<string, number> = watchCalls({
+    readKey: async (one, send) => (counts["readKey"] === 1 ? Promise.reject(refusal) : send(one)),
   });
   expect(await offsets()).toEqual(all);
   expect(counts).toEqual({ readKey: 2 });

@@ -23,7 +23,7 @@ async function start(nodes: number) {
   const offer = async (call: () => Promise<unknown>, seconds: number) => {
     const results = [];
     for (let nth = 0; nth < 100 * seconds; nth += 1) {
-      results.push(call().then(none, (error: ProglogError) => [error]));
+      results.push(call().then(none, (error: unknown) => [error as ProglogError]));
       await cluster.advance(10);
     }
     return (await Promise.all(results)).flat();

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { paceRules } from "../../../../src/client/core/overload/pace.js";
 import { Throttle } from "../../../../src/client/core/overload/throttle.js";
 import { sleep } from "../../../../src/common/clock.js";
+import type { Clock } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 
@@ -18,7 +19,7 @@ interface Call {
 
 async function start() {
   const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
-  const { clock } = cluster;
+  const clock = cluster.clock as unknown as Clock;
   const transport = {
     lastError: new ProglogError("unavailable", "No node answers."),
     isBusy: false,
@@ -41,7 +42,7 @@ async function start() {
     while (calls.length < perSecond * seconds) {
       const call: Call = { startMs: clock.now() };
       calls.push(call);
-      run(call).catch((error: ProglogError) => (call.result = error));
+      run(call).catch((error: unknown) => (call.result = error as ProglogError));
       await cluster.advance(1000 / perSecond);
     }
     return calls;

@@ -36,3 +36,17 @@ test("a health check is answered while other requests wait for their turn", asyn
   const probe = "GET /livez HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
   expect(await new RawClient(gateway.port).send(probe).closed()).toContain('"live":true');
 });
+
+test.each([
+  [1, "true"],
+  [0.5, null],
+])("with a loop that is active for %d of the time, X-Proglog-Busy is %s", async (share, header) => {
+  let aheadMs = 0;
+  const now = () => systemClock.now() + aheadMs;
+  const clock = { ...systemClock, now, activeMs: () => share * now() };
+  const { port } = await startGateway({}, undefined, undefined, clock);
+  const ask = async () => (await fetch(`http://127.0.0.1:${port}/livez`)).headers;
+  await ask();
+  aheadMs = 1000;
+  expect((await ask()).get("x-proglog-busy")).toBe(header);
+});
