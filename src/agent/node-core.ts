@@ -499,10 +499,11 @@ export class NodeCore {
       clock,
       self,
       history: this.history,
-      clusterId: () => this.clusterId,
+      clusterId: () => this.clusterId ?? this.#membership.joinedId,
       recoveredFrom: () => this.#membership.recoveredFrom,
       hearForming: (request) => this.#membership.hearForming(request),
       electionTimeoutMs: options.electionTimeoutMs,
+      tickMs: tickMsOf(options),
       catchUp: this.catchUp,
       explaining: {
         votes,
@@ -729,7 +730,7 @@ async function openNodeReplica(parts: NodeCoreParts, bucket: NodeBucket): Promis
     isFounding && clusterId !== null
       ? { settings: { clusterId, segmentBytes: options.segmentBytes, format }, member }
       : undefined;
-  const tickMs = Math.max(1, Math.round(options.heartbeatMs / ticksPerHeartbeat));
+  const tickMs = tickMsOf(options);
   const electionTicks = Math.max(1, Math.round(options.electionTimeoutMs / tickMs));
   return openReplica({
     nodeId,
@@ -794,4 +795,8 @@ function checkCluster(replica: Replica, clusterId: string | null): void {
     return;
   const what = `the identity names cluster ${clusterId}, the log ${replica.state.clusterId}`;
   throw new DamageError("identity.json", 0, what);
+}
+
+function tickMsOf({ heartbeatMs }: { readonly heartbeatMs: number }): number {
+  return Math.max(1, Math.round(heartbeatMs / ticksPerHeartbeat));
 }

@@ -7,7 +7,7 @@
  * That matters, because each probe adds a line to its audit trail.
  *
  * Invariants: at most one probe per address is in flight. A member that was open counts as open
- * until it refuses a probe, or stops answering the gateway.
+ * until it refuses a probe.
  */
 import type { Clock } from "../common/clock.js";
 import type { AnonymousProbe, Protection } from "../wire/anonymous-probe.js";
@@ -54,14 +54,14 @@ export class MemberProtection {
   }
 
   /**
-   * Probes these members if that is due, and forgets all others. A host that has lost power doesn't
-   * close the probe's connection, but it stops answering the gateway.
+   * Probes these members if that is due, and forgets the refusals of all others. A host that has
+   * lost power doesn't close the probe's connection, but it stops answering the gateway.
    */
   watch(addresses: readonly string[]): void {
-    for (const [rpcAddr, { probe }] of this.#members) {
+    for (const [rpcAddr, { probe, protection }] of this.#members) {
       if (addresses.includes(rpcAddr)) continue;
       probe?.close();
-      this.#members.delete(rpcAddr);
+      if (protection !== "open") this.#members.delete(rpcAddr);
     }
     for (const rpcAddr of addresses) {
       const probedMs = this.#members.get(rpcAddr)?.probedMs ?? -Infinity;
@@ -78,7 +78,7 @@ export class MemberProtection {
     const answer = await probe.answer;
     member.pending = undefined;
     if (answer !== "protected") probe.close();
-    if (answer !== "unknown" || member.protection !== "open") member.protection = answer;
+    if (answer === "protected" || member.protection !== "open") member.protection = answer;
     const isOpen = member.protection === "open";
     member.openSinceMs = isOpen ? (member.openSinceMs ?? clock.now()) : undefined;
     return member.protection;

@@ -8,7 +8,7 @@
  * Invariants:
  * - A connection's bytes go to at most one member.
  * - If the gateway itself refuses anonymous callers, no new connection goes to a member that is
- *   known to serve them.
+ *   known to serve them, or whose answer to that question is late.
  * - The proxy gives up on any other member only while another one is the leader and answers. It
  *   leaves an unfit member only for a fit leader. So a slow cluster keeps all its connections.
  */
@@ -21,6 +21,7 @@ import { LogThrottle } from "../common/log-throttle.js";
 import type { Logger } from "../observability/logger.js";
 import { requireAddress } from "../wire/addresses.js";
 import type { Address } from "../wire/addresses.js";
+import type { Protection } from "../wire/anonymous-probe.js";
 import { MemberProtection } from "./member-protection.js";
 import type { MemberProtectionParts } from "./member-protection.js";
 import type { GatewayMembers, Upstream } from "./members.js";
@@ -49,6 +50,8 @@ const socketOptions = {
 const connectMsMax = 1500;
 /** Maximum number of members that one connection is offered to. */
 const triesMax = 3;
+/** Maximum number of probes that a connection waits for, while a member doesn't answer them. */
+const lateProbesMax = 5;
 /** After one side has ended a connection, the other has this long to finish. */
 const halfOpenMsMax = 5000;
 /** A connection is closed after several failed checks in a row, not after one late answer. */
@@ -125,9 +128,9 @@ export class RpcProxy {
       const member = client.destroyed ? undefined : await this.#connect(rpcAddr, client);
       if (member === undefined) continue;
       // After connecting, so that the answer isn't that of a process that has ended since.
-      const isAllowed = await this.#mayPassTo(rpcAddr);
-      if (!isAllowed) reason = "The members let anybody in, but this gateway doesn't.";
-      if (!isAllowed || member.destroyed) {
+      const protection = await this.#protectionOf(rpcAddr, member);
+      if (protection === "open") reason = "The members let anybody in, but this gateway doesn't.";
+      if (protection === "open" || protection === "late" || member.destroyed) {
         member.destroy();
         continue;
       }
@@ -150,15 +153,21 @@ export class RpcProxy {
     return this.#protection.openForMs(rpcAddr) !== undefined;
   }
 
-  async #mayPassTo(rpcAddr: string): Promise<boolean> {
-    if (!this.#parts.isProtected()) return true;
-    const protection = await this.#protection.check(rpcAddr);
+  /** Waits for a late answer, unless another member is the better one by now. */
+  async #protectionOf(rpcAddr: string, member: Socket): Promise<Protection | undefined> {
+    if (!this.#parts.isProtected()) return undefined;
+    let protection = await this.#protection.check(rpcAddr);
+    for (let count = 1; protection === "late" && count < lateProbesMax; count += 1) {
+      const best = this.#candidates()[0]?.rpcAddr ?? rpcAddr;
+      if (best !== rpcAddr || member.destroyed || !this.#server.listening) break;
+      protection = await this.#protection.check(rpcAddr);
+    }
     if (protection === "open") this.#reportOpen(rpcAddr);
     if (protection === "unknown" && !this.#hasWarnedUnchecked && this.#server.listening) {
       this.#hasWarnedUnchecked = true;
       this.#parts.logger.warn({ rpcAddr, reason: uncheckedAdvice }, "rpc-proxy-unchecked");
     }
-    return protection !== "open";
+    return protection;
   }
 
   #reportOpen(rpcAddr: string): void {

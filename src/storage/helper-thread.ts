@@ -5,6 +5,9 @@
 import { Worker } from "node:worker_threads";
 import type { WorkerOptions } from "node:worker_threads";
 
+/** V8 would reserve up to 512 MiB for code, and abort the process if `ulimit -v` forbids that. */
+const codeRangeSizeMb = 16;
+
 /**
  * The thread loads none of the application's hooks, and leaves its output alone.
  *
@@ -12,5 +15,6 @@ import type { WorkerOptions } from "node:worker_threads";
  */
 export function startHelperThread(program: string, options: WorkerOptions): Worker {
   const isolation = { execArgv: [], env: {}, stdout: true, stderr: true };
-  return new Worker(program, { eval: true, ...isolation, ...options });
+  const resourceLimits = { codeRangeSizeMb, ...options.resourceLimits };
+  return new Worker(program, { eval: true, ...isolation, ...options, resourceLimits });
 }

@@ -14,8 +14,11 @@ import { status } from "@grpc/grpc-js";
 
 import type { Clock } from "../common/clock.js";
 
-/** `open`: the node has served the call. `protected`: it has refused the caller. */
-export type Protection = "open" | "protected" | "unknown";
+/**
+ * `open`: the node has served the call. `protected`: it has refused the caller. `late`: this side
+ * has ended the call first. `unknown`: the other side has ended it in any other way.
+ */
+export type Protection = "open" | "protected" | "late" | "unknown";
 
 /** One call, and the connection that it was made on. */
 export interface AnonymousProbe {
@@ -50,7 +53,11 @@ export function probeAnonymously(rpcAddr: string, clock: Clock): AnonymousProbe 
   }
   // An error closes the session and its stream, and that event is handled.
   const session = connect(url).on("error", () => undefined);
-  const close = (): void => session.destroy();
+  let unanswered: Protection = "unknown";
+  const close = (): void => {
+    unanswered = "late";
+    session.destroy();
+  };
   const timer = clock.setTimer(answerMsMax, close);
   const answer = new Promise<Protection>((resolve) => {
     const read = (headers: IncomingHttpHeaders): void => {
@@ -59,7 +66,7 @@ export function probeAnonymously(rpcAddr: string, clock: Clock): AnonymousProbe 
     };
     const stream = session.request(request).on("error", () => undefined);
     stream.on("response", read).on("trailers", read);
-    stream.on("close", () => resolve("unknown"));
+    stream.on("close", () => resolve(unanswered));
     stream.resume().end(emptyMessage);
   }).finally(() => timer.cancel());
   return { answer, close, isConnected: () => !session.closed && !session.destroyed };

@@ -7,6 +7,7 @@ import { withSmallDisks } from "./disk-space/plan.js";
 import { withLateAnswers } from "./late-answers.js";
 import { withBurst } from "./liveness/burst.js";
 import { withLastingFaults } from "./liveness/lasting-faults.js";
+import { withSlowTenants } from "./liveness/slow-tenants.js";
 import { withAtomic } from "./model/atomic/plan.js";
 import { withCareless } from "./model/careless/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
@@ -82,6 +83,7 @@ const families = {
   backup: ofModel(12_000_000, (plan, random) => withMishap(anyFeatures(plan, random)), 2000),
   liveness: { salt: 13_000_000, steps: 2000, extend: withLastingFaults },
   burst: { salt: 29_000_000, steps: 500, extend: withBurst },
+  fairness: { salt: 30_000_000, steps: 500, extend: withSlowTenants },
 } satisfies Record<string, Family>;
 
 export type FamilyName = keyof typeof families;

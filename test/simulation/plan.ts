@@ -119,8 +119,8 @@ export interface Plan {
   readonly checksLiveness?: true;
   /** That check fills the disks, instead of giving faults to a minority. */
   readonly fillsDisks?: boolean;
-  /** That check is a burst of calls. */
-  readonly hasBurst?: true;
+  /** That check has no faults, but this load. */
+  readonly load?: "burst" | "slow tenants";
   /** True if it ends with a minority that has any combination of troubles. */
   readonly troublesMinority?: boolean;
   readonly badDay?: AdverseConditions;

@@ -100,6 +100,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(3, "backup"),
     ...first(4, "liveness"),
     ...first(4, "burst"),
+    ...first(6, "fairness"),
     ...Object.values(rareCases),
   ];
   const failures: string[] = [];

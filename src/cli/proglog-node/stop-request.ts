@@ -5,6 +5,15 @@
 
 import { isatty } from "node:tty";
 
+import type { Clock } from "../../common/clock.js";
+import { systemClock } from "../../common/system.js";
+
+/**
+ * The same signal counts once within this time. A Ctrl-C reaches the whole process group, and
+ * launchers such as npm pass it on as well.
+ */
+const repeatMs = 300;
+
 export interface StopRequest {
   /** Resolves with the name of the first signal. */
   readonly asked: Promise<string>;
@@ -29,7 +38,11 @@ interface SignalSource {
  * channel closes. That way the nodes of a local cluster stop if the command that started them is
  * killed.
  */
-export function listenForStop(source: SignalSource, hasTerminal: boolean): StopRequest {
+export function listenForStop(
+  source: SignalSource,
+  hasTerminal: boolean,
+  clock: Pick<Clock, "now"> = systemClock,
+): StopRequest {
   let ask: (name: string) => void = () => undefined;
   let force: () => void = () => undefined;
   const asked = new Promise<string>((resolve) => {
@@ -38,10 +51,10 @@ export function listenForStop(source: SignalSource, hasTerminal: boolean): StopR
   const forced = new Promise<void>((resolve) => {
     force = resolve;
   });
-  let count = 0;
+  let first: { readonly name: string; readonly atMs: number } | undefined;
   const hear = (name: string): void => {
-    count += 1;
-    if (count === 1) ask(name);
+    first ??= { name, atMs: clock.now() };
+    if (name === first.name && clock.now() - first.atMs < repeatMs) ask(name);
     else force();
   };
   for (const signal of ["SIGINT", "SIGTERM"] as const) {

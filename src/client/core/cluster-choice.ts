@@ -13,7 +13,7 @@ import { linkedAbort, unlessAborted } from "../../common/abort.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
-import { movedWarning, verdictOf } from "./cluster-rules.js";
+import { mayHideRecovery, movedWarning, unlessReplaced, verdictOf } from "./cluster-rules.js";
 import type { Ballot, CastBallot, KnownCluster, Verdict } from "./cluster-rules.js";
 import type { Deadline } from "./retries.js";
 
@@ -46,7 +46,7 @@ const refusedMs = { leastMs: 50, mostMs: 2000 };
  * After a longer gap between two votes, it may have had one, so the time starts again.
  */
 const leaving = { patienceMs: 10_000, pauseMs: 1000, gapMsMax: 10_000 };
-/** How much longer a new client waits for the last answers, which may show a recovery. */
+/** How much longer a new client waits for the last voters, whose answers may show a recovery. */
 const grace = { factor: 4, mostMs: 200 };
 const formerIdsMax = 64;
 /** How often a vote asks a single address, which may be a load balancer. */
@@ -81,6 +81,8 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
   #isNew: boolean;
   /** The vote that has made the first choice. */
   #first: Vote<Answer> | undefined;
+  /** An answer of a recovered cluster, seen beside the replaced one before the first choice. */
+  #successor: CastBallot | undefined;
   /** Set while the cluster in use is replaced and has no leader. */
   #leaderless: { readonly sinceMs: number; readonly timer: Timer } | undefined;
   #refusal: ProglogError | undefined;
@@ -279,6 +281,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
           if (answer !== undefined) this.#add(vote, server, answer);
           if (vote.open.size === 0) vote.stop.abort();
           if (signal.aborted || !this.#isDecided(vote)) return;
+          if (this.#isNew && mayHideRecovery(vote.answers, vote.open.size)) return;
           const graceMs = Math.min(grace.factor * (clock.now() - askedMs), grace.mostMs);
           if (this.#isNew && graceMs > 0) graceTimer ??= clock.setTimer(graceMs, resolve);
           else resolve();
@@ -314,7 +317,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const formerId = this.#id;
     const isLate = vote.isSilent;
     if (isLate) this.#voteMs = Math.min(2 * this.#voteMs, voteMs.mostMs);
-    const { winner, refusal, lead } = this.#delaySwitch(verdictOf(vote.answers, this.standing));
+    const { winner, refusal, lead } = this.#verdictOf(vote);
     this.#decidedMs = this.#parts.clock.now();
     // Servers that are down may be the real cluster, and asking them costs them nothing.
     const isUrgent = this.#isInDoubt || (vote.open.size === 0 && lead <= vote.abstainedCount);
@@ -340,6 +343,15 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
       ? "It was recovered from the former one, and may lack the newest records."
       : "Unless you have restored or replaced the cluster, check the nodes at these addresses.";
     this.#parts.warn?.(`${movedWarning}: from ${formerId} to ${this.#id ?? ""}. ${advice}`);
+  }
+
+  #verdictOf({ answers }: Vote<Answer>): Verdict {
+    const verdict = this.#delaySwitch(verdictOf(answers, this.standing));
+    if (!this.#isNew) return verdict;
+    const replacesAnother = ({ recoveredFrom }: Ballot): boolean =>
+      answers.some(({ clusterId }) => recoveredFrom?.includes(clusterId));
+    this.#successor = answers.find(replacesAnother) ?? this.#successor;
+    return unlessReplaced(verdict, this.#successor);
   }
 
   /** Stays with a replaced cluster while it may only be electing a leader. */

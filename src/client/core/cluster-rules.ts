@@ -22,6 +22,8 @@ export interface Ballot {
   readonly hasLeader?: boolean;
   /** The clusters from which this server's cluster was recovered. */
   readonly recoveredFrom?: readonly string[] | undefined;
+  /** The number of the cluster's voters. Only if this server is one of them, and says so. */
+  readonly voterCount?: number | undefined;
 }
 
 /** An answer, and where it came from. */
@@ -93,6 +95,29 @@ export function verdictOf(
     lead,
     isReplaced,
   };
+}
+
+/**
+ * True if more requests are pending than the answering voters have peers. The rest go to other
+ * servers, such as standbys, and a recovery may have made a new cluster of those.
+ */
+export function mayHideRecovery(ballots: readonly Ballot[], pendingCount: number): boolean {
+  const voters = ballots.filter(({ voterCount }) => voterCount !== undefined);
+  if (voters.length === 0) return false;
+  const voterCount = Math.max(...voters.map((ballot) => ballot.voterCount ?? 0));
+  return pendingCount > voterCount - new Set(voters.map(({ node }) => node)).size;
+}
+
+/** Keeps a new client from a replaced cluster while the successor that it has seen is silent. */
+export function unlessReplaced(verdict: Verdict, successor: CastBallot | undefined): Verdict {
+  const { winner, refusal } = verdict;
+  if (successor === undefined || refusal !== undefined) return verdict;
+  if (winner !== undefined && successor.recoveredFrom?.includes(winner) !== true) return verdict;
+  const what = `Cluster ${successor.clusterId} at ${withoutUrlSecrets(successor.server)}`;
+  const detail =
+    `${what} was recovered from ${winner === undefined ? "another one" : `cluster ${winner}`}, ` +
+    "but doesn't answer now. If you have abandoned that recovery, restart this program.";
+  return { refusal: new ProglogError("unavailable", detail), lead: 0 };
 }
 
 /** Groups the answers by cluster, the one with the most nodes first. */

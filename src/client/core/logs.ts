@@ -15,6 +15,7 @@ import type {
 } from "../../common/api/log-description.js";
 import { pickSettings, settingNames, wrongSetting } from "../../common/api/log-settings.js";
 import type { CursorsPage } from "../../common/api/operations.js";
+import { millisecondsHint } from "../../common/text/duration.js";
 import type { CallOptions, Calls } from "./calls.js";
 import { beforeChange, invalid } from "./errors.js";
 import { LogLookup } from "./log-lookup.js";
@@ -227,7 +228,8 @@ function settingsOf(settings: LogSettings): LogSettings {
   const wrong = wrongSetting(settings);
   if (wrong === undefined) return pickSettings(settings);
   const expected = wrong.isSwitch ? "true or false" : "a non-negative integer";
-  throw invalid(`Option ${wrong.name} must be ${expected}.`);
+  const hint = wrong.name.endsWith("Ms") ? ` ${millisecondsHint(settings[wrong.name])}` : "";
+  throw invalid(`Option ${wrong.name} must be ${expected}.${hint}`);
 }
 
 /** What the option `create` asks for; undefined if the log must exist. @throws ProglogError */

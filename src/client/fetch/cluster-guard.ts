@@ -108,17 +108,27 @@ export class ClusterGuard {
   }
 }
 
-function readinessIn(text: string): Pick<Ballot, "hasLeader" | "recoveredFrom"> & { id?: string } {
+function readinessIn(text: string): Omit<Ballot, "clusterId" | "node"> & { id?: string } {
   try {
-    const { checks = [], recoveredFrom = [] } = parseJson(text) as {
+    const {
+      checks = [],
+      recoveredFrom = [],
+      voterCount,
+    } = parseJson(text) as {
       checks?: Record<string, unknown>[];
       recoveredFrom?: unknown[];
+      voterCount?: unknown;
     };
     const passed = (wanted: string) =>
       checks.find(({ name, ok }) => name === wanted && ok === true);
     const id = passed("cluster")?.["detail"];
     const hasLeader = passed("leader") !== undefined;
-    return { ...(isId(id) && { id }), hasLeader, recoveredFrom: recoveredFrom.filter(isId) };
+    return {
+      ...(isId(id) && { id }),
+      ...(typeof voterCount === "number" && { voterCount }),
+      hasLeader,
+      recoveredFrom: recoveredFrom.filter(isId),
+    };
   } catch {
     // A proxy has replaced the body. The headers may still be the node's.
     return {};

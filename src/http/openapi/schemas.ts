@@ -572,6 +572,7 @@ export const schemas = {
     required: ["ready"],
     properties: {
       ready: { type: "boolean" },
+      voterCount: { type: "integer", description: "The cluster's voters, if this node is one" },
       recoveredFrom: { type: "array", items: text },
       checks: {
         type: "array",

@@ -4,17 +4,18 @@
  *
  * Appends that arrive in the same turn of the event loop, or that wait for a producer together,
  * form a group. A group is one append with one sequence. So a few producers serve any number of
- * requests, and the leader gets no more messages than it would without producers. Only a group that
- * can still grow waits for a producer. Any other is sent without one, and so is never repeated.
+ * requests, and the leader gets no more messages than it would without producers. An append that
+ * can't share a group doesn't wait for a producer. If it's sent without one, it's never repeated.
  *
  * Invariants:
  * - A group that may be in the log keeps its records and its sequence. Each of its members has been
  *   told that the outcome is unknown.
  * - A group whose first try wasn't applied is never sent again. Its members join new groups.
- * - The appends of a lane are first sent in the order of their arrival.
+ * - An append that can share a group always has a producer, whatever other requests do.
+ * - While producers are free, a log's appends are first sent in the order of their arrival.
  * - No answer or error reveals the producer, because the sender's own retry gets another one.
  */
-import { canJoin, perMessageMax } from "../../common/api/append-batching.js";
+import { mustSendAlone, perMessageMax } from "../../common/api/append-batching.js";
 import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -55,6 +56,14 @@ interface Member {
   group?: Group;
 }
 
+/** The appends without a group that may share one, or else those of a lane that may not. */
+interface Line {
+  readonly key: string;
+  readonly lane: LaneName;
+  readonly isAlone: boolean;
+  readonly members: Set<Member>;
+}
+
 interface LentAppendsParts {
   readonly clock: Clock;
   readonly logs: Pick<LogsService, "newProducerId">;
@@ -65,8 +74,10 @@ interface LentAppendsParts {
 export class LentAppends {
   readonly #parts: LentAppendsParts;
   readonly #pool: ProducerPool;
-  /** The appends without a group, by lane. `AppendSlots` limits their number. */
-  readonly #lines = new Map<number, { readonly lane: LaneName; readonly members: Set<Member> }>();
+  /** `AppendSlots` limits the number of their members. */
+  readonly #lines = new Map<string, Line>();
+  /** By log: the line of its latest append since the last flush. */
+  readonly #latest = new Map<number, Line>();
   #isDue = false;
 
   constructor(parts: LentAppendsParts) {
@@ -108,16 +119,19 @@ export class LentAppends {
 
   /** Sends the appends that needn't wait for a producer, so that another one doesn't pass them. */
   flush(): void {
-    for (const [key, { lane, members }] of this.#lines) {
-      while (members.size > 0) {
-        const loan = this.#pool.lend(lane);
-        const { joinable, canGrow } = firstGroupOf(members);
-        if (loan === undefined && canGrow) break;
-        for (const member of joinable) members.delete(member);
-        new Group(joinable, loan, this.#parts).start();
-      }
-      if (members.size === 0) this.#lines.delete(key);
+    this.#latest.clear();
+    for (const line of this.#lines.values()) this.#flushLine(line);
+  }
+
+  #flushLine({ key, lane, isAlone, members }: Line): void {
+    while (members.size > 0) {
+      const loan = this.#pool.lend(lane);
+      if (loan === undefined && !isAlone) return;
+      const group = firstGroupOf(members, isAlone ? 1 : perMessageMax.count);
+      for (const member of group) members.delete(member);
+      new Group(group, loan, this.#parts).start();
     }
+    this.#lines.delete(key);
   }
 
   #flushSoon(): void {
@@ -134,11 +148,15 @@ export class LentAppends {
     const { clock } = this.#parts;
     const { logId: log, request, timeoutMs } = attempt;
     const lane = { log, waitsForReplication: waitsForReplication(request.writeConcern) };
-    // An earlier append in the log's other lane must be sent first.
-    const other = { log, waitsForReplication: !lane.waitsForReplication };
-    if (this.#lines.has(laneKeyOf(other))) this.flush();
-    const line = this.#lines.get(laneKeyOf(lane)) ?? { lane, members: new Set<Member>() };
-    this.#lines.set(laneKeyOf(lane), line);
+    const isLarge = request.records.length > perMessageMax.bytes;
+    const isAlone = attempt.isAlone || isLarge || mustSendAlone(request);
+    const key = `${laneKeyOf(lane)} ${isAlone ? "alone" : (request.timeoutMs ?? "")}`;
+    const latest = this.#latest.get(log);
+    // The earlier appends of another line must be sent first.
+    if (latest !== undefined && latest.key !== key) this.#flushLine(latest);
+    const line = this.#lines.get(key) ?? { key, lane, isAlone, members: new Set<Member>() };
+    this.#lines.set(key, line);
+    this.#latest.set(log, line);
     return new Promise((start, reject) => {
       const timer = clock.setTimer(timeoutMs, () => {
         line.members.delete(member);
@@ -153,20 +171,16 @@ export class LentAppends {
   }
 }
 
-/** The first member of a line, and those after it that may join it. */
-function firstGroupOf(line: ReadonlySet<Member>): { joinable: Member[]; canGrow: boolean } {
-  const joinable: Member[] = [];
+/** The first member of a line, and those after it that fit into its message. */
+function firstGroupOf(line: ReadonlySet<Member>, countMax: number): Member[] {
+  const group: Member[] = [];
   let bytes = 0;
   for (const member of line) {
-    const { request, isAlone } = member.attempt;
-    const first = joinable[0]?.attempt ?? member.attempt;
-    bytes += request.records.length;
-    const isFull = joinable.length >= perMessageMax.count || bytes > perMessageMax.bytes;
-    if (isFull || isAlone || !canJoin(first.request, request))
-      return { joinable: joinable.length > 0 ? joinable : [member], canGrow: false };
-    joinable.push(member);
+    bytes += member.attempt.request.records.length;
+    if (group.length === countMax || (group.length > 0 && bytes > perMessageMax.bytes)) break;
+    group.push(member);
   }
-  return { joinable, canGrow: true };
+  return group;
 }
 
 /** Appends that are sent as one, under one sequence. */

@@ -8,7 +8,7 @@
  * Invariant: the objects of another cluster never make a restore fail.
  */
 import { BucketError } from "../../storage/bucket/bucket.js";
-import { isDamage } from "../../storage/damage.js";
+import { DamageError } from "../../storage/damage.js";
 import { newestBaseOf } from "./backup-catalog.js";
 import type { BucketCalls } from "./bucket-calls.js";
 import { prefetch } from "./prefetch.js";
@@ -49,7 +49,8 @@ export async function successorsOf(
   return { replacedBy: found.map(({ id }) => id), unread };
 }
 
+/** The other cluster may also be of a newer release. */
 function asUnread(error: unknown): "unread" {
-  if (error instanceof BucketError || isDamage(error)) return "unread";
+  if (error instanceof BucketError || error instanceof DamageError) return "unread";
   throw error;
 }

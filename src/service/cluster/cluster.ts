@@ -13,7 +13,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LeaderHint } from "../../common/errors.js";
 import type { Tags } from "../../common/tags.js";
-import type { ConfigurationChange, Member } from "../../raft/index.js";
+import type { ConfigurationChange, Member, RaftStatus } from "../../raft/index.js";
 import { refusalError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { NodeInfo, Transport } from "../../replica/transport.js";
@@ -57,6 +57,7 @@ export interface ClusterParts {
   readonly hearForming: (request: FormRequest) => Promise<FormAnswer> | undefined;
   /** The minimum election timeout. A shorter silence is no sign of a failure. */
   readonly electionTimeoutMs: number;
+  readonly tickMs: number;
   readonly catchUp: CatchUp;
   readonly explaining: ExplainingParts;
   readonly history: MembershipHistory;
@@ -164,13 +165,22 @@ export class Cluster implements ClusterService, ClusterChanges {
     return [...voters, ...learners];
   }
 
+  /** For a leader, only answers count. A member behind a firewall can send, but can't receive. */
+  #silentMs(id: string, { followers }: RaftStatus): number | null {
+    const { transport, clock, tickMs } = this.#parts;
+    const heard = transport.lastContact(id);
+    if (heard === undefined) return null;
+    const { silentTicks = 0 } = followers.find((one) => one.id === id) ?? {};
+    // The first tick may have come right after the answer.
+    return Math.max(clock.now() - heard, (silentTicks - 1) * tickMs);
+  }
+
   #memberStatus(member: Member, voter: boolean): MemberStatus {
-    const { replica, transport, clock, self, electionTimeoutMs, history } = this.#parts;
+    const { replica, self, electionTimeoutMs, history } = this.#parts;
     const raft = replica.status();
     const { id, name, rpcAddr, httpAddr } = replica.addresses.current(member);
     const isSelf = id === self.id;
-    const heard = transport.lastContact(id);
-    const lastContactMs = isSelf ? 0 : heard === undefined ? null : clock.now() - heard;
+    const lastContactMs = isSelf ? 0 : this.#silentMs(id, raft);
     // The leader doesn't know how much a member that has lost entries still holds.
     const follower = raft.followers.find((one) => one.id === id && !one.hasForgotten);
     const matchIndex = isSelf ? raft.durableIndex : (follower?.matchIndex ?? null);
@@ -205,8 +215,8 @@ export class Cluster implements ClusterService, ClusterChanges {
   }
 
   readiness(): Readiness {
-    const { replica, clusterId, catchUp } = this.#parts;
-    const { leaderId } = replica.status();
+    const { replica, clusterId, catchUp, self } = this.#parts;
+    const { leaderId, configuration } = replica.status();
     const { entriesLeft: behind, isDone: isCaughtUp, obstacle } = catchUp;
     const leader = leaderId === null ? "the leader is not known" : "known";
     const isTold = isCaughtUp || (leaderId !== null && behind > 0);
@@ -221,7 +231,9 @@ export class Cluster implements ClusterService, ClusterChanges {
     ];
     const detail = "its state differs from that of most members";
     if (replica.outvotedMembers.isOutvoted) checks.push({ name: "same-state", ok: false, detail });
-    return { ready: checks.every((check) => check.ok), checks, ...this.#recovery };
+    const { voters } = configuration;
+    const ofVoter = voters.some(({ id }) => id === self.id) && { voterCount: voters.length };
+    return { ready: checks.every((check) => check.ok), checks, ...this.#recovery, ...ofVoter };
   }
 
   async explain(): Promise<Explanation> {

@@ -217,11 +217,13 @@ export class Backlog {
     return this.#loads?.hasLimits === true;
   }
 
-  /** True if jobs wait for their tenants' limits, and no other tenant has a job to start. */
+  /** True if jobs wait for their tenants' limits, and no job waits for anything else. */
   get waitsForTenantLimits(): boolean {
     if (this.#classes.some(({ hasUnseenJobs }) => hasUnseenJobs)) return false;
     const all = this.#classes.flatMap(({ tenants }) => tenants ?? []);
-    return all.some((one) => one.limitedCount > 0) && !all.some((one) => one.hasCandidates);
+    if (all.every((one) => one.limitedCount === 0) || all.some((one) => one.hasCandidates))
+      return false;
+    return !this.#classes.some(({ readyJobs }) => readyJobs.hasBlockedJobs);
   }
 
   /**

@@ -445,6 +445,7 @@ export class Dispatcher {
       const extras = {
         ...(cancelled.length > 0 && { cancelled }),
         ...((this.#throttle.isOn || this.backlog.limitsTenants) && { isLimited: true }),
+        ...(typeof this.queue.settings.tenantSeparator === "string" && { hasTenants: true }),
       };
       const waitedMs = Math.floor(time.grantedMs - startMs);
       return { jobs, leaseMs: time.leaseMs, waitedMs, turn, ...extras };

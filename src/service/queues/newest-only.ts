@@ -25,6 +25,11 @@ export interface NewestOnlyParts extends Pick<
 
 /** While the log grows, a check stays valid for this long. Otherwise, no job might ever start. */
 const checkedMs = 20;
+/**
+ * After this many checks in a row that have found only replaced jobs, a range is swept again. With
+ * tenants, a sweep for one of them may have passed the jobs of another.
+ */
+const fruitlessChecksMax = 3;
 
 export class NewestOnly {
   readonly #parts: NewestOnlyParts;
@@ -34,6 +39,7 @@ export class NewestOnly {
   readonly #sweptTo = new Map<number, number>();
   /** The rank of the jobs being checked. Lower priorities mustn't overtake them meanwhile. */
   #rank = 0;
+  #fruitlessCount = 0;
 
   constructor(parts: NewestOnlyParts) {
     this.#parts = parts;
@@ -91,10 +97,13 @@ export class NewestOnly {
     const { endOffset } = replica.logs.boundsOf(queue.log);
     const replaced = await this.#dropReplaced(offsets);
     const last = replaced.at(-1);
+    this.#fruitlessCount = replaced.length < offsets.length ? 0 : this.#fruitlessCount + 1;
+    const sweptTo = this.#sweptTo.get(rank) ?? 0;
     // Sweep ahead. Otherwise a backlog of replaced jobs would need one entry for every few jobs.
-    if (last !== undefined && last >= (this.#sweptTo.get(rank) ?? 0)) {
+    if (last !== undefined && (last >= sweptTo || this.#fruitlessCount >= fruitlessChecksMax)) {
       const to = Math.min(endOffset, last + changeJobsMax);
-      this.#sweptTo.set(rank, to);
+      this.#sweptTo.set(rank, Math.max(sweptTo, to));
+      this.#fruitlessCount = 0;
       const later = Array.from({ length: to - last }, (_, at) => last + at);
       await this.#dropReplaced(later.filter((offset) => this.#isUntried(offset)));
     }

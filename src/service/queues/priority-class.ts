@@ -59,7 +59,8 @@ const duePagesMax = 64;
 const search = { work: 25, steps: 4000, firstSteps: 50 };
 /**
  * How many offloaded jobs a class may read ahead: at first this share of `aheadMax`, and then a few
- * more for each job that starts. Otherwise, each election would download the whole backlog.
+ * more for each job that starts. Otherwise, each election would download the whole backlog. The
+ * search for a free slot's job isn't limited by this.
  */
 const coldAhead = { share: 1 / 100, perStart: 2 };
 
@@ -160,7 +161,8 @@ export class PriorityClass {
   get isStalled(): boolean {
     if (this.tenants === undefined) return this.#isReadStalled;
     // Reading ahead stalls long before the known jobs have started.
-    return this.#tasks.has(this.#names.space) || (this.#isReadStalled && this.tenants.size === 0);
+    const hasNoJob = this.#isReadStalled && !this.tenants.hasCandidates;
+    return hasNoJob || this.#tasks.has(this.#names.space);
   }
 
   /** True while it waits for a read, or for its next try. */
@@ -266,16 +268,21 @@ export class PriorityClass {
 
   /** True if the bounds of reading ahead may hide the jobs of other tenants. */
   get hasUnseenJobs(): boolean {
-    if (this.tenants === undefined || this.#mayReadAhead) return false;
+    if (this.tenants === undefined || (this.#mayReadAhead && !this.#isReadStalled)) return false;
     const { replica, queue } = this.#parts;
     const { endOffset } = replica.logs.boundsOf(queue.log);
     return queue.jobs.nextOpen(this.next.offset) < endOffset;
   }
 
+  /** Other queues may have used up the room, so each class may always know a few tenants. */
+  get #hasRoomForTenants(): boolean {
+    const { room, limits } = this.#parts;
+    return room.tenants > 0 || (this.tenants?.size ?? 0) < limits.aheadMax / 1000;
+  }
+
   get #mayReadAhead(): boolean {
-    const { room, reader, queue, limits } = this.#parts;
-    // Other queues may have used up the room, so each class may always know a few tenants.
-    if (room.tenants <= 0 && (this.tenants?.size ?? 0) >= limits.aheadMax / 1000) return false;
+    const { reader, queue } = this.#parts;
+    if (!this.#hasRoomForTenants) return false;
     if (this.#coldJobsLeft > 0) return true;
     const from = Math.min(this.next.offset, this.#dueTimes.firstDuePage * pageJobs);
     return !reader.isCold(queue.log, from);
@@ -283,13 +290,15 @@ export class PriorityClass {
 
   /**
    * True if the search must end without a job, because it has reached the bounds of reading ahead.
-   * It may pass them only if no known job will start by itself, so the queue never stalls.
+   * It may pass the bound on memory only if no known job will start by itself, so the queue never
+   * stalls.
    */
   #isAtBounds(goal: "first" | "ahead"): boolean {
     if (this.tenants === undefined || this.#mayReadAhead) return false;
     // A tenant that waits for table space may need the due jobs beyond the bounds to free it.
     const waitsForRead = this.tenants.hasPostponed && this.#tasks.has(this.#names.tenants);
-    return goal === "ahead" || this.tenants.limitedCount > 0 || waitsForRead;
+    if (goal === "ahead" || waitsForRead) return true;
+    return this.tenants.limitedCount > 0 && !this.#hasRoomForTenants;
   }
 
   #search(goal: "first" | "ahead"): KeyedJob | undefined {

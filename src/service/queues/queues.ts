@@ -383,6 +383,7 @@ export class Queues {
     const { queue, holders, parts } = dispatcher;
     const isCounting = counting.has(dispatcher);
     const counts = await countJobs(parts, queue, holders.leases);
+    const mayBeLimited = counts.waiting > 0 && !dispatcher.isolation.isWaiting;
     const workers = Array.from(queue.workers.values(), ({ worker, name }) => ({
       name,
       active: holders.countOf(worker),
@@ -396,7 +397,7 @@ export class Queues {
       ...counts,
       ...(queue.erased !== undefined && { erased: queue.erased }),
       ...(queue.provisionalEnd !== undefined && { provisional: true }),
-      ...(counts.waiting > 0 && dispatcher.backlog.waitsForTenantLimits && { tenantLimited: true }),
+      ...(mayBeLimited && dispatcher.backlog.waitsForTenantLimits && { tenantLimited: true }),
       ...(isCounting && { counting: true }),
       workers,
     };
@@ -544,7 +545,7 @@ export class Queues {
     endOffset = Infinity,
   ): Promise<{ readonly count: number }> {
     checkChange(request);
-    const dispatcher = await this.#selecting(request);
+    const dispatcher = await this.#selecting(request, { isChange: true });
     if (request.state !== "dead" && request.state !== "delayed")
       await this.#parts.replica.formats.ensure(formatFor.newerQueues);
     return { count: await changeJobs(dispatcher, request, endOffset) };
@@ -565,12 +566,12 @@ export class Queues {
   }
 
   /** The queue, once it knows all of its delayed and dead jobs. */
-  async #selecting(selection: api.JobSelection): Promise<Dispatcher> {
+  async #selecting(selection: api.JobSelection, { isChange = false } = {}): Promise<Dispatcher> {
     checkSelection(selection);
     await this.#lead();
     await this.#parts.logs.confirmLead();
-    // Otherwise, the call would work or fail depending on which member leads.
-    if (selection.keyPrefix !== undefined)
+    // Otherwise, the change would work or fail depending on which member leads.
+    if (isChange && selection.keyPrefix !== undefined)
       await this.#parts.replica.formats.ensure(formatFor.tenants);
     const dispatcher = await this.#find(selection);
     if (selection.state === "any" || selection.state === "active") return dispatcher;

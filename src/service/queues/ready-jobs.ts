@@ -202,6 +202,18 @@ export class ReadyJobs {
     return retry ?? keyQueue.offsets.find((other) => other !== offset) ?? keyQueue.from;
   }
 
+  /** True if a job waits for another one of its key, which is running or will be retried. */
+  get hasBlockedJobs(): boolean {
+    const { isWaiting, isEarly, isFree } = this.#parts;
+    for (const { key, heldCount, offsets, from } of this.#keyQueues.values()) {
+      const retry = this.#retries.firstWith(key);
+      if (heldCount === 0 && (retry === undefined || !isEarly(retry))) continue;
+      if (from < Infinity) return true;
+      if (offsets.some((offset) => isWaiting(offset) && isFree({ offset, key }))) return true;
+    }
+    return false;
+  }
+
   /** Like `hold`, for a job of an earlier term whose record hasn't been read. */
   holdHash(hash: number, change: 1 | -1): void {
     if (change > 0) this.#hashHolds.add(hash, 0);

@@ -159,7 +159,7 @@ describe("a node's process", () => {
     const { signals, exit } = begin(async () => runningNode({ close: async () => never }));
     await untilListening(signals);
     signals.emit("SIGINT");
-    signals.emit("SIGINT");
+    signals.emit("SIGTERM");
     expect(await exit).toBe(1);
   });
 

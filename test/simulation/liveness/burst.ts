@@ -20,7 +20,7 @@ export function withBurst(plan: Plan, random: SeededRandom, nodeCount?: number):
   return {
     ...plan,
     checksLiveness: true,
-    hasBurst: true,
+    load: "burst",
     nodeCount: nodeCount ?? random.pick([1, 1, 3]),
     faults: new Set(),
     flipsBits: false,
@@ -121,7 +121,9 @@ export async function burst(world: World, clock: SimulatedProcess): Promise<void
   const timeoutMs = random.pick([1000, 2000]);
   const factor = random.pick([3, 5]);
   const first = steadyClient(world, clock);
-  const others = Array.from({ length: random.pick([0, 3]) }, (_, nth) => steadyClient(world, clock, `burst ${nth}`));
+  const others = Array.from({ length: random.pick([0, 3]) }, (_, nth) =>
+    steadyClient(world, clock, `burst ${nth}`),
+  );
   const clients = [first, ...others];
   await first.createLog(logName, { keys: true });
   for (const client of clients) await client.log(logName).endOffset();

@@ -16,6 +16,7 @@ import type { World } from "../world.js";
 import { burst } from "./burst.js";
 import { breakMinority, withFaultyMinority } from "./faulty-minority.js";
 import { fillDisks, withFillingDisks } from "./filling-disks.js";
+import { slowTenants } from "./slow-tenants.js";
 import { SteadyWork } from "./steady-work.js";
 
 /** The longest gap for each voter with a fault, because each of them may get the lead once. */
@@ -66,7 +67,8 @@ export async function endure(world: World): Promise<void> {
     world.leader()?.life?.core.replica.status().configuration.voters.length ?? 0;
   network.faults = goodLink;
   while (voterCount() < Math.min(nodes.length, world.plan.options.voters)) await sleep(clock, 200);
-  if (world.plan.hasBurst === true) return burst(world, clock);
+  if (world.plan.load === "burst") return burst(world, clock);
+  if (world.plan.load === "slow tenants") return slowTenants(world, clock);
   if (world.plan.fillsDisks === true) return fillDisks(world, clock);
   if (world.plan.troublesMinority === true) return breakMinority(world, clock);
   const faultyCount = random.integer(1, Math.floor((voterCount() - 1) / 2));

@@ -75,7 +75,11 @@ export class SteadyWork {
 }
 
 /** A client with default options, which reaches all nodes. */
-export function steadyClient(world: World, clock: SimulatedProcess, purpose = "steady work"): Client {
+export function steadyClient(
+  world: World,
+  clock: SimulatedProcess,
+  purpose = "steady work",
+): Client {
   const { network, nodes } = world;
   const hold = new ProcessKeepAlive();
   hold.release();

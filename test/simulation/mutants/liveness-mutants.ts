@@ -18,6 +18,15 @@ export const livenessMutants: readonly Mutant[] = [
     replace: "if (timeoutMs > 0) return Infinity;",
   },
   {
+    name: "worker-ignores-tenants",
+    rule: "R-L21",
+    family: "fairness",
+    why: "a slot is refilled before its job is settled, so a slow tenant gets it",
+    file: "src/client/core/queues/prefetch.ts",
+    find: "this.hasTenants = hasTenants;",
+    replace: "this.hasTenants = hasTenants && false;",
+  },
+  {
     name: "leader-with-thin-links-stays",
     rule: "R-E14",
     why: "no append commits in time, although the others have a good link",

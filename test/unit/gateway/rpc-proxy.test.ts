@@ -262,6 +262,25 @@ describe("a gateway that refuses anonymous callers", () => {
     expect(events).toEqual(["rpc-proxy-unchecked"]);
   });
 
+  test("still avoids open members after they were silent", async () => {
+    const { dial, a, b, members, clock } = await beginWith("open");
+    await clock.advance(1000);
+    const { upstreams } = members;
+    members.upstreams = [];
+    await clock.advance(2000);
+    members.upstreams = upstreams;
+    a.probed.answer = b.probed.answer = "unknown";
+    await dial().ends();
+  });
+
+  test("waits for a late answer, and refuses the connection if none comes", async () => {
+    const { dial, a, b } = await beginWith("late");
+    await dial().ends();
+    expect([a.probed.count, b.probed.count]).toEqual([5, 1]);
+    a.probed.answer = "protected";
+    await dial().gets("a");
+  });
+
   test("still avoids an open member if a later probe fails", async () => {
     const { dial, a, clock } = await beginWith("open");
     await clock.advance(1000);

@@ -163,6 +163,25 @@ test.each<[string, Partial<AppendRequest>]>([
   expect(sent).toHaveLength(129);
 });
 
+test.each<[string, Partial<AppendRequest>, Partial<Attempt>]>([
+  ["x", { writeConcern: "majority" }, {}],
+  ["x", { timeoutMs: 30_000 }, {}],
+  ["x", {}, { isAlone: true }],
+  ["x".repeat(600_000), {}, {}],
+])("no neighbour costs a plain append its producer (%#)", async (value, terms, more) => {
+  const { sent, sender, turn } = start();
+  for (let nth = 0; nth < 128; nth += 1) void sender("held", {}, { isAlone: true }).send();
+  for (const _ of [1, 2, 3]) {
+    void sender("plain").send();
+    void sender(value, terms, more).send();
+  }
+  await turn();
+  const unprotected = sent.filter(({ request }) => request.producer === undefined);
+  expect(
+    unprotected.filter(({ request }) => Buffer.from(request.records).includes("plain")),
+  ).toEqual([]);
+});
+
 test("appends with and without a write concern are sent in the order of their arrival", async () => {
   const { stored, sent, sender, commit, turn } = start();
   for (const value of "abcd")

@@ -51,6 +51,7 @@ export function clusterOn(
     peers: peers as PeerCalls,
     transport: { lastContact } as Transport,
     electionTimeoutMs: 1000,
+    tickMs: 50,
     catchUp: new CatchUp({
       replica,
       clock,

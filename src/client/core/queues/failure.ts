@@ -96,7 +96,9 @@ function messageOf(thrown: unknown): string {
 /** The name and the code, such as `Error [ECONNREFUSED]`; empty if it has neither. */
 function kindOf(thrown: unknown): string {
   const [name, code] = [fieldOf(thrown, "name"), fieldOf(thrown, "code")];
-  const hasCode = typeof code === "string" || typeof code === "number";
+  // The code of a DOMException only repeats its name, as a number that nobody knows.
+  const isLegacy = unlessThrown(() => thrown instanceof DOMException) === true;
+  const hasCode = !isLegacy && (typeof code === "string" || typeof code === "number");
   return `${typeof name === "string" ? name : ""} ${hasCode ? `[${code}]` : ""}`.trim();
 }
 

@@ -18,7 +18,7 @@ import type { WorkerContext } from "./worker-calls.js";
 import { retryUntilAnswered } from "./worker-calls.js";
 
 /** The jobs of one answer. */
-export interface Batch extends Pick<Taken, "jobs" | "isLimited"> {
+export interface Batch extends Pick<Taken, "jobs" | "isLimited" | "hasTenants"> {
   /** Their leases certainly last until this time, by the monotonic clock. */
   readonly untilMs: number;
 }
@@ -102,8 +102,8 @@ export class JobFetcher<Job extends AnyJob> {
     this.#turn = answer.turn;
     this.#hadJobs = answer.jobs.length > 0;
     this.#leases.leaseMs = answer.leaseMs;
-    const { jobs, isLimited } = answer;
-    return { jobs, isLimited, untilMs: sentMs + answer.waitedMs + answer.leaseMs };
+    const { jobs, isLimited, hasTenants } = answer;
+    return { jobs, isLimited, hasTenants, untilMs: sentMs + answer.waitedMs + answer.leaseMs };
   }
 
   /** How long the leader may wait for a job before it answers. */

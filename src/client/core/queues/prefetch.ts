@@ -4,6 +4,10 @@
  * Quick handlers would mostly wait for calls, so the worker prefetches some jobs for them. Handlers
  * that block the event loop add up if they start together, and meanwhile no lease is renewed. So a
  * worker starts with one job, and takes larger batches only while they don't block.
+ *
+ * The leader chooses among tenants by their running jobs, and counts a job until it's settled. So
+ * with tenants, a worker asks for a job in place of an unsettled one only while all its handlers
+ * are quick. A job that is given to the wrong tenant then keeps nobody waiting.
  */
 import type { Taken } from "../../../common/api/queues/queues.js";
 import { queueRanges } from "../../../common/api/queues/queues.js";
@@ -29,6 +33,8 @@ export class Prefetch {
    * True if a job has failed since the last answer, and no prefetched job may overtake its retry.
    */
   hasRetry = false;
+  /** From the last answer, because the setting can change at any time. */
+  hasTenants = false;
   /** First attempts that were quick since the last answer. A later one may kill its process. */
   #quickCount = 0;
   /** Handlers that were quick since the last slow one. */
@@ -47,7 +53,11 @@ export class Prefetch {
   }
 
   /** An answer has arrived. */
-  answered({ isLimited = false }: Pick<Taken, "isLimited">): void {
+  answered({
+    isLimited = false,
+    hasTenants = false,
+  }: Pick<Taken, "isLimited" | "hasTenants">): void {
+    this.hasTenants = hasTenants;
     this.#isLimited = isLimited;
     this.#quickCount = 0;
     this.hasRetry = false;
@@ -56,7 +66,7 @@ export class Prefetch {
   /**
    * A handler has ended.
    *
-   * @param mayFreeUrgent True if an urgent job may wait for this one's key.
+   * @param mayFreeUrgent True if settling the job may change which one comes next.
    * @returns True if its slot must wait until the job is settled. Otherwise, a slow job of a low
    *   priority would take the slot just before the urgent one may start.
    */

@@ -6,6 +6,12 @@ import { HttpClient } from "../../../../src/client/http.js";
 import { unlessAborted } from "../../../../src/common/abort.js";
 import { ManualClock } from "../manual-clock.js";
 
+/** The clusters O and R have three voters with a leader each, and R was recovered from O. */
+const known: Record<string, object> = {
+  O: { hasLeader: true, voterCount: 3 },
+  R: { hasLeader: true, voterCount: 3, recoveredFrom: ["O"] },
+};
+
 /** @param answers For each server: its cluster and node, such as `A1`, or how it abstains. */
 function begin(answers: string[], servers = answers.map((_, nth) => `s${nth}`)) {
   const clock = new ManualClock();
@@ -19,7 +25,9 @@ function begin(answers: string[], servers = answers.map((_, nth) => `s${nth}`)) 
       const node = answers[(asked.push(server) - 1) % answers.length] ?? "";
       if (node === "down") throw new Error("refused");
       if (node === "hung") return new Promise<never>(() => undefined);
-      return node === "none" ? undefined : { clusterId: node.charAt(0), node };
+      return node === "none"
+        ? undefined
+        : { clusterId: node.charAt(0), node, ...known[node.charAt(0)] };
     },
   });
   const call = async (ms = 0): Promise<string | null> => {
@@ -66,6 +74,26 @@ test("a server that hangs abstains after a second, or after two if the id would 
   choice.hear("s1", "B");
   expect([await call(1900), await call(200)]).toEqual(["waits", "B"]);
 });
+
+test("a new client waits a second for servers that can't be voters, but not for a voter", async () => {
+  expect(await begin(["O1", "O2", "hung"]).call()).toBe("O");
+  const { call } = begin(["O1", "O2", "O3", "hung", "hung"]);
+  expect([await call(900), await call(200)]).toEqual(["waits", "O"]);
+});
+
+test.each(["hung", "down"])(
+  "a refused cluster stays refused if its successor is %s",
+  async (how) => {
+    const answers = ["O1", "O2", "O3", "R1"];
+    const { call } = begin(answers);
+    expect(await call()).toContain("both have a leader");
+    answers[3] = how;
+    for (const _ of [1, 2, 3]) expect(await call(3000)).toContain("restart this program");
+    answers.splice(0, 4, "down", "down", "down", "R1");
+    await call(3000);
+    expect(await call(3000)).toBe("R");
+  },
+);
 
 test("a tie refuses calls until it ends", async () => {
   const answers = ["B1", "A1", "down"];

@@ -21,3 +21,17 @@ test.each([
   }
   expect(warn).toHaveBeenCalledTimes(count);
 });
+
+test("the time in which a program blocks its event loop doesn't count", () => {
+  let nowMs = 0;
+  const timers: (() => void)[] = [];
+  const clock = { now: () => nowMs, setTimer: (_: number, fire: () => void) => timers.push(fire) };
+  const warn = vi.fn();
+  const warning = new UnreachedWarning(clock as never, warn);
+  for (const _ of [1, 2, 3]) {
+    warning.noteFailure(() => "No node answers.");
+    nowMs += 5000;
+    for (const fire of timers.splice(0)) fire();
+  }
+  expect(warn).not.toHaveBeenCalled();
+});

@@ -112,3 +112,9 @@ test("a worker survives an error that can't even be looked at", async () => {
 test("RetryAfter keeps its cause, but no stack", () => {
   expect(kept(new RetryAfter(5, { cause: "429" })).errorDetails).toBe("RetryAfter\ncaused by 429");
 });
+
+test("a timeout is kept without the legacy number of its DOMException", () => {
+  const { error } = failureOf("lease", new DOMException("Too late.", "TimeoutError"));
+  expect(error).toContain("TimeoutError");
+  expect(error).not.toContain("[23]");
+});

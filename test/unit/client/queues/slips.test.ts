@@ -132,3 +132,9 @@ test.each(["ada", "7", null, undefined, -1, { offset: 0, duplicate: false }])(
     }
   },
 );
+
+test("a log's duration that only apply() takes is refused with its milliseconds", async () => {
+  const { client } = await start();
+  const create = async () => client.createLog("mails", { retentionMs: "1m" as never });
+  await expect(create()).rejects.toThrow('write 60000 instead of "1m"');
+});

@@ -1,8 +1,11 @@
 /** A restore names the clusters in the bucket that have replaced the chosen one. */
 import { expect, test } from "vitest";
 
+import type { BucketCalls } from "../../../../src/restore/bucket/bucket-calls.js";
 import { chooseBackup } from "../../../../src/restore/bucket/restore-from-bucket.js";
+import { successorsOf as searchOthers } from "../../../../src/restore/bucket/successors.js";
 import type { Successors } from "../../../../src/restore/bucket/successors.js";
+import { NewerFormatError } from "../../../../src/storage/damage.js";
 import { quickDisk } from "../../storage/simulated.js";
 import { recoverNode, restart } from "../../service/bucket/operator.js";
 import { startSource } from "./source.js";
@@ -59,4 +62,15 @@ test.each(["damaged", "unavailable"])("goes on if another cluster's backup is %s
     source.store.onRequest = ({ keys }) => (keys[0]?.startsWith(id) === true ? "down" : undefined);
   expect(await successorsOf(source, source.clusterId)).toEqual({ replacedBy: [], unread: [id] });
   expect((await source.restore()).sourceClusterId).toBe(source.clusterId);
+});
+
+test("goes on if another cluster's backup is of a newer release", async () => {
+  const newer = (): never => {
+    throw new NewerFormatError("base", 0, "the checkpoint");
+  };
+  const calls = new Proxy({}, { get: () => newer }) as BucketCalls;
+  expect(await searchOthers(calls, "own", ["other"])).toEqual({
+    replacedBy: [],
+    unread: ["other"],
+  });
 });

@@ -5,7 +5,7 @@ import { present } from "../../../../src/common/assert.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 import { insidesOf } from "../../../../src/testing/insides.js";
 
-test("the settings for tenants and keyPrefix wait for every member's upgrade", async () => {
+test("the settings for tenants and changes by keyPrefix wait for every member's upgrade", async () => {
   const given = { nodes: 3 };
   insidesOf.set(given, () => (parts) => ({ ...parts, limits: { ...parts.limits, format: 9 } }));
   const cluster = await TestCluster.start(given);
@@ -20,5 +20,7 @@ test("the settings for tenants and keyPrefix wait for every member's upgrade", a
   await expect(queue.set({ tenantSeparator: "/" })).rejects.toMatchObject(refused);
   await expect(cancel()).rejects.toMatchObject(refused);
   replica.hearAddress(self);
+  await queue.dead({ keyPrefix: "a/" }).next();
+  expect(replica.formats.applied).toBeLessThan(10);
   expect(await cancel()).toBe(1);
 });

@@ -36,7 +36,7 @@ test.each(["paused", "cancelled"])(
   },
 );
 
-test("the limits get no blame while offloaded jobs may hide another tenant", async () => {
+test("a free slot finds the tenant behind an offloaded backlog that is at its limit", async () => {
   const world = await start({ ...fair, tenantActiveMax: 1 });
   for (let n = 0; n < 5; n += 1) await world.add(...jobsOf(`a/${"x".repeat(200)}/${n}`, 1000));
   await world.add("b/1");
@@ -49,8 +49,7 @@ test("the limits get no blame while offloaded jobs may hide another tenant", asy
       ...(await world.take("a", { waitMs: 1000 })),
       ...(await world.take("b", { waitMs: 5000 })),
     ];
-    const { tenantLimited } = await world.status();
-    expect({ got, tenantLimited }).not.toEqual({ got: ["0/1"], tenantLimited: true });
+    expect(got).toEqual(["0/1", "5000/1"]);
   } finally {
     spy.mockRestore();
   }
@@ -129,4 +128,42 @@ test.each([
   await cluster.until(() => starts.length === 4, { timeoutMs: 300_000 });
   await cluster.close();
   expect(starts.map((ms) => Math.round((ms - t0) / 1000))).toEqual([0, 10, 20, 30]);
+});
+
+test.each(["running", "retried"])("a job behind a %s one isn't blamed on limits", async (how) => {
+  const world = await start({ ...fair, tenantActiveMax: 2 });
+  await world.add("stuck/k", "stuck/k", ...jobsOf("a", 3));
+  expect(await world.take()).toHaveLength(3);
+  if (how === "retried") await world.fail(0);
+  expect((await world.status()).tenantLimited).toBeUndefined();
+  await world.run(
+    world.queues().changeJobs({ ...named, state: "waiting", action: "drop", keyPrefix: "stuck/" }),
+  );
+  expect((await world.status()).tenantLimited).toBe(true);
+});
+
+test("a queue that the table's bound has stopped is reported, beside a limited tenant", async () => {
+  const world = await start({ ...fair, tenantActiveMax: 1 });
+  world.limit(100_000, 2);
+  await world.add(...jobsOf("a", 3000));
+  await world.add(...jobsOf("d", 5).map((key) => delayed(key, hourMs)));
+  await world.add("b/1");
+  expect(await world.take("a", { waitMs: 500 })).toEqual(["0/1"]);
+  expect(world.queues().troubles()).toMatchObject([{ isStalled: true }]);
+  expect((await world.status()).tenantLimited).toBeUndefined();
+});
+
+test("one tenant's replaced jobs are dropped together, even behind another's", async () => {
+  const cluster = await TestCluster.start({ nodes: 1, seed: 1, realWaitMs: 20 });
+  const log = cluster.client().log("documents", { create: { keys: true } });
+  const queue = log.queue("q", { only: "newest", tenantSeparator: "/" });
+  const keys = ["a/first", ...Array<string>(2000).fill("a/same"), "b/same", "b/same"];
+  await queue.addBatch(keys.map((key) => ({ data: "", key })));
+  const commits = (): number => cluster.leader()?.status().commitIndex ?? 0;
+  const before = commits();
+  let count = 0;
+  queue.work(() => void (count += 1), { concurrency: 10 });
+  await cluster.until(() => count === 3, { timeoutMs: 300_000 });
+  expect(commits() - before).toBeLessThan(40);
+  await cluster.close();
 });

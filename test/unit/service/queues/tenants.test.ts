@@ -154,24 +154,27 @@ test("jobs that were read ahead wait while too many are parked, until a parked o
   expect(await take("a", { waitMs: 5000 })).toEqual(["3/1", "4/1", "5/1"]);
 });
 
-test.each([0, 1])("an offloaded backlog isn't read ahead, with tenantActiveMax %i", async (max) => {
-  const { cluster, core, add, take, limit, set, done } = await start(fair);
-  await set({ tenantActiveMax: max });
-  const value = "x".repeat(200);
-  for (let batch = 0; batch < 30; batch += 1) await add(...jobsOf(`a/${value}/${batch}`, 1000));
-  const isCold = vi.spyOn(JobReader.prototype, "isCold").mockReturnValue(true);
-  const reads = vi.spyOn(core().replica.logs.at(1), "read");
-  try {
-    limit(100_000, 100);
-    await take("a", { max: 2, waitMs: 1000 });
-    await cluster.advance(5000);
-    await done(0);
-    expect(await take("a", { max: 1 })).toHaveLength(1);
-  } finally {
-    isCold.mockRestore();
-  }
-  expect(Math.max(...reads.mock.calls.map(([offset]) => offset))).toBeLessThan(6000);
-});
+test.each([0, 2])(
+  "an offloaded backlog isn't read ahead for busy slots, with tenantActiveMax %i",
+  async (max) => {
+    const { cluster, core, add, take, limit, set, done } = await start(fair);
+    await set({ tenantActiveMax: max });
+    const value = "x".repeat(200);
+    for (let batch = 0; batch < 30; batch += 1) await add(...jobsOf(`a/${value}/${batch}`, 1000));
+    const isCold = vi.spyOn(JobReader.prototype, "isCold").mockReturnValue(true);
+    const reads = vi.spyOn(core().replica.logs.at(1), "read");
+    try {
+      limit(100_000, 100);
+      await take("a", { max: 2, waitMs: 1000 });
+      await cluster.advance(5000);
+      await done(0);
+      expect(await take("a", { max: 1 })).toHaveLength(1);
+    } finally {
+      isCold.mockRestore();
+    }
+    expect(Math.max(...reads.mock.calls.map(([offset]) => offset))).toBeLessThan(6000);
+  },
+);
 
 test("a page of a rare prefix ends early, and the next one continues", async () => {
   const { add, run, queues } = await start();
