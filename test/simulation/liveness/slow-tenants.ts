@@ -81,13 +81,16 @@ export async function slowTenants(world: World, clock: SimulatedProcess): Promis
   };
   const aloneMs = await timeOf([], 600_000);
   world.inject("slow tenants", "", JSON.stringify(options));
-  // At first, the long jobs may get all slots.
+  // At first, a long job may get the slot that a short one has just freed.
   const msMax =
-    2.5 * longMs + 1.5 * (hasOneKey && settings.order === "key" ? 1 : slotCount) * aloneMs;
+    1.2 * longMs + 1.5 * (hasOneKey && settings.order === "key" ? 1 : slotCount) * aloneMs;
   const slow = Array.from({ length: 150 }, (_, nth) => `slow ${nth % slowCount}`);
   if ((await timeOf(slow, msMax)) > msMax) {
     const count = `${doneCount} of ${shortCount} short jobs`;
-    world.violate("R-L21", `Beside slow tenants, only ${count} ran in ${Math.round(msMax)} ms.`);
+    world.violate(
+      "R-L21",
+      `Beside slow tenants, only ${count} ran in ${Math.round(msMax)} ms: ${JSON.stringify(options)}`,
+    );
   }
   await Promise.all(workers.map(async (worker) => worker.close({ graceMs: 0 })));
   world.count("tenants that were served fairly");

@@ -23,8 +23,8 @@ export const livenessMutants: readonly Mutant[] = [
     family: "fairness",
     why: "a slot is refilled before its job is settled, so a slow tenant gets it",
     file: "src/client/core/queues/prefetch.ts",
-    find: "this.hasTenants = hasTenants;",
-    replace: "this.hasTenants = hasTenants && false;",
+    find: "this.#hasTenants = hasTenants;",
+    replace: "this.#hasTenants = hasTenants && false;",
   },
   {
     name: "leader-with-thin-links-stays",

@@ -69,10 +69,9 @@ export class Attempts<Job extends AnyJob> {
 
   /** Calls the handler at once. Never rejects. */
   async run(held: HeldJob<Job>, startMs: number): Promise<void> {
-    const { clock, prefetch, handler, store, timeoutMs } = this.#parts;
+    const { clock, prefetch, handler, store, mayFreeUrgent, timeoutMs } = this.#parts;
     let value: unknown;
     let thrown: Thrown | undefined;
-    held.startMs = startMs;
     this.#running.add(held);
     if (timeoutMs !== undefined) {
       held.timer = clock.setTimer(timeoutMs, () => {
@@ -96,18 +95,9 @@ export class Attempts<Job extends AnyJob> {
     }
     if (value !== undefined && thrown === undefined && held.reason === undefined)
       await store(held, value)?.catch((error: unknown) => (thrown = { error }));
-    const tookMs = clock.now() - (prefetch.hasTenants ? this.#oldestStartMs(startMs) : startMs);
-    if (prefetch.ran(held.job, tookMs, this.#mayFreeUrgent(held.job))) this.#settling.add(held);
+    if (prefetch.ran(held.job, clock.now() - startMs, mayFreeUrgent(held.job)))
+      this.#settling.add(held);
     this.#end(held, thrown);
-  }
-
-  #oldestStartMs(ownMs: number): number {
-    const [oldest] = this.#running;
-    return Math.min(ownMs, oldest?.startMs ?? ownMs);
-  }
-
-  #mayFreeUrgent(job: Job, isRetried = false): boolean {
-    return this.#parts.prefetch.hasTenants || this.#parts.mayFreeUrgent(job, isRetried);
   }
 
   /** Aborts the handler of a cancelled job, and waits at most `stopMs` for it. */
@@ -185,7 +175,7 @@ export class Attempts<Job extends AnyJob> {
     const isDecided = failure.retryMs !== undefined || failure.giveUp === true;
     const backoffMs = isDecided ? undefined : this.#pauseOf(held, error);
     // The retry may be due at once, and can't compete for the slot until the failure is committed.
-    if (failure.giveUp !== true && this.#mayFreeUrgent(held.job, true)) {
+    if (failure.giveUp !== true && this.#parts.mayFreeUrgent(held.job, true)) {
       this.#settling.add(held);
       this.#parts.prefetch.hasRetry = true;
     }

@@ -173,8 +173,6 @@ export class HeldJob<Item extends AnyJob> {
   readonly lease: string;
   /** The lease certainly lasts until this time, by the monotonic clock. */
   untilMs = 0;
-  /** When its handler was called. */
-  startMs = 0;
   /** Undefined while the attempt runs. */
   outcome: Outcome | undefined;
   /**

@@ -5,9 +5,8 @@
  * that block the event loop add up if they start together, and meanwhile no lease is renewed. So a
  * worker starts with one job, and takes larger batches only while they don't block.
  *
- * The leader chooses among tenants by their running jobs, and counts a job until it's settled. So
- * with tenants, a worker asks for a job in place of an unsettled one only while all its handlers
- * are quick. A job that is given to the wrong tenant then keeps nobody waiting.
+ * With tenants, a worker never takes a job ahead, not even while it settles the slot's last one.
+ * The leader would count both jobs as running, and so give the slot to another tenant.
  */
 import type { Taken } from "../../../common/api/queues/queues.js";
 import { queueRanges } from "../../../common/api/queues/queues.js";
@@ -33,8 +32,6 @@ export class Prefetch {
    * True if a job has failed since the last answer, and no prefetched job may overtake its retry.
    */
   hasRetry = false;
-  /** From the last answer, because the setting can change at any time. */
-  hasTenants = false;
   /** First attempts that were quick since the last answer. A later one may kill its process. */
   #quickCount = 0;
   /** Handlers that were quick since the last slow one. */
@@ -42,6 +39,8 @@ export class Prefetch {
   #batchMax = 1;
   /** True if the queue limits all workers. Prefetched jobs would use up its limits. */
   #isLimited = false;
+  /** From the last answer, because the setting can change at any time. */
+  #hasTenants = false;
 
   /** How many jobs to ask for, with this many free slots. */
   wanted(freeSlots: number): number {
@@ -57,7 +56,7 @@ export class Prefetch {
     isLimited = false,
     hasTenants = false,
   }: Pick<Taken, "isLimited" | "hasTenants">): void {
-    this.hasTenants = hasTenants;
+    this.#hasTenants = hasTenants;
     this.#isLimited = isLimited;
     this.#quickCount = 0;
     this.hasRetry = false;
@@ -66,13 +65,13 @@ export class Prefetch {
   /**
    * A handler has ended.
    *
-   * @param mayFreeUrgent True if settling the job may change which one comes next.
+   * @param mayFreeUrgent True if an urgent job may wait for this one's key.
    * @returns True if its slot must wait until the job is settled. Otherwise, a slow job of a low
    *   priority would take the slot just before the urgent one may start.
    */
   ran({ attempt }: { readonly attempt: number }, tookMs: number, mayFreeUrgent = false): boolean {
     this.#quickRun = tookMs <= quickMs ? this.#quickRun + 1 : 0;
-    if (mayFreeUrgent && this.#quickRun < quickRunMin) return true;
+    if (this.#hasTenants || (mayFreeUrgent && this.#quickRun < quickRunMin)) return true;
     if (attempt === 1 && tookMs <= quickMs) this.#quickCount += 1;
     return false;
   }
