@@ -499,7 +499,7 @@ export class NodeCore {
       clock,
       self,
       history: this.history,
-      clusterId: () => this.clusterId ?? this.#membership.joinedId,
+      clusterId: () => this.clusterId,
       recoveredFrom: () => this.#membership.recoveredFrom,
       hearForming: (request) => this.#membership.hearForming(request),
       electionTimeoutMs: options.electionTimeoutMs,

@@ -129,11 +129,6 @@ export class OwnMembership {
     return voters.length === 0 ? (this.#joined?.members ?? []) : [...voters, ...learners];
   }
 
-  /** The cluster that has accepted this node, even before the node has stored that. */
-  get joinedId(): string | null {
-    return this.#joined?.clusterId ?? null;
-  }
-
   /** The clusters that this node's cluster replaces. A node knows them before it has any state. */
   get recoveredFrom(): readonly string[] | undefined {
     return this.#parts.replica.state.restored?.recoveredFrom ?? this.#joined?.recoveredFrom;

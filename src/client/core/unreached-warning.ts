@@ -5,8 +5,8 @@
 import type { Clock } from "../../common/clock.js";
 
 /**
- * The time from the first failure to the warning. It passes in steps, so the time in which a program
- * blocks its own event loop hardly counts.
+ * The time from the first failure to the warning. It passes in steps, so the time in which a
+ * program blocks its own event loop hardly counts.
  */
 const quiet = { stepMs: 250, stepCount: 8 };
 

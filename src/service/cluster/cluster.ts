@@ -249,7 +249,7 @@ export class Cluster implements ClusterService, ClusterChanges {
   }
 
   async join(request: JoinRequest): Promise<JoinReceipt> {
-    const { replica } = this.#parts;
+    const { replica, self } = this.#parts;
     if (!replica.isLeader && leaderHint(replica) === undefined) await this.#findMoved(request);
     const leader = this.#otherLeader();
     if (leader !== undefined) return this.#parts.peers.join(leader.rpcAddr, request);
@@ -260,6 +260,9 @@ export class Cluster implements ClusterService, ClusterChanges {
       const updateAddress = this.#deferAddressUpdate(request.member);
       if (request.wasMember) await this.#refuseRemoved(request.member);
       await this.#dialBack(request.member);
+      // A restored node starts without an address, and the new member would refuse such an answer.
+      if (this.#find(self.id)?.rpcAddr === "")
+        await this.#configure({ type: "update", member: self });
       await this.#configure({ type: "addLearner", member: request.member }, () =>
         this.#refuseOld(request.member),
       );

@@ -187,7 +187,7 @@ export interface Taken<Item = JobRecord> {
   readonly cancelled?: readonly string[] | undefined;
   /** True if the queue has `activeMax` or `startsMax`, so the worker shouldn't take jobs ahead. */
   readonly isLimited?: boolean | undefined;
-  /** True if the queue has tenants, so the worker should settle a job before it refills its slot. */
+  /** True if the queue has tenants, so the worker should settle a job before it takes another. */
   readonly hasTenants?: boolean | undefined;
   /** Those leases in `done` that had ended. Without it, an older server has ignored `done`. */
   readonly lost?: readonly string[] | undefined;

@@ -27,6 +27,16 @@ describe("a node that asks for membership", () => {
     expect(world.changes).toEqual([{ type: "addLearner", member }]);
   });
 
+  test("is added after a restored leader has recorded its own address", async () => {
+    const world = new ClusterWorld();
+    const [self = expect.unreachable()] = world.voters;
+    world.voters[0] = { ...self, rpcAddr: "" };
+    const member = memberOf("d");
+    world.nodes.set(member.rpcAddr, { clusterId: null, member });
+    await world.cluster.join({ clusterId: null, member, wasMember: false });
+    expect(world.changes).toMatchObject([{ type: "update", member: self }, { type: "addLearner" }]);
+  });
+
   test("shows its tags before it connects", async () => {
     const world = new ClusterWorld();
     const member = { ...memberOf("d"), tags: { zone: "x" } };
