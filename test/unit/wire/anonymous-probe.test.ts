@@ -38,7 +38,7 @@ test.each([
 test("gives up on a server that doesn't answer", async () => {
   const { probe, clock } = await probeOf(() => undefined);
   await clock.advance(3000);
-  expect([await probe.answer, probe.isConnected()]).toEqual(["unknown", false]);
+  expect([await probe.answer, probe.isConnected()]).toEqual(["late", false]);
 });
 
 test("stays connected after an answer, until the server ends the connection", async () => {

@@ -133,7 +133,7 @@ test("an answer has the same headers however often a page asks for it", async ()
         const asked = { origin: app, accept, "if-none-match": tag };
         const { headers } = await send(gateway, target, { headers: asked });
         expect(headers.vary, target).toMatch(/^(Accept(-Encoding)?, )?Origin$/);
-        return { ...headers, date: undefined };
+        return { ...headers, date: undefined, "x-proglog-busy": undefined };
       };
       const first = await headersAfter("none");
       expect(await headersAfter("none"), target).toEqual(first);

@@ -30,7 +30,7 @@ describe("a node that asks for membership", () => {
   test("is added after a restored leader has recorded its own address", async () => {
     const world = new ClusterWorld();
     const [self = expect.unreachable()] = world.voters;
-    world.voters[0] = { ...self, rpcAddr: "" };
+    Object.assign(world.voters, [{ ...self, rpcAddr: "" }]);
     const member = memberOf("d");
     world.nodes.set(member.rpcAddr, { clusterId: null, member });
     await world.cluster.join({ clusterId: null, member, wasMember: false });
