@@ -114,6 +114,7 @@ export type {
   Finding,
   MemberStatus,
 } from "./client/grpc/cluster-admin.js";
+export type { CursorConsumer } from "./common/api/cursors/shares.js";
 export type { CursorRecord } from "./client/core/cursors/cursor-record.js";
 export type {
   KeyHistoryOptions,

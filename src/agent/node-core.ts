@@ -518,6 +518,7 @@ export class NodeCore {
           readerFacts({
             replica,
             clock,
+            ages: this.cursors.ages,
             queues: this.queues,
             schedules: this.schedules,
             expiredBelow,

@@ -49,13 +49,14 @@ const mark = "\0";
 
 /**
  * Lets the commands that take a path take any path. yargs would ignore a path after `--`, and
- * would answer the path `help` with the help and exit code 0. `unmark` undoes this.
+ * would answer the path `help` with the help and exit code 0. It would do the same for a time such
+ * as `-1h`, which it takes for the flags `-1` and `-h`, in any command. `unmark` undoes this.
  */
 export function withPathsMarked(args: readonly string[], commands: readonly string[]): string[] {
   const end = args.includes("--") ? args.indexOf("--") : args.length;
-  const words = args.slice(0, end);
+  const words = args.slice(0, end).map((word) => word.replace(/^(?=-[\d.].*[a-z])/i, mark));
   const start = words.findIndex((word) => commands.includes(word));
-  if (start < 0) return [...args];
+  if (start < 0) return [...words, ...args.slice(end)];
   return [
     ...words.map((word, at) => (at > start && word === "help" ? `${mark}${word}` : word)),
     ...args.slice(end + 1).map((word) => `${mark}${word}`),

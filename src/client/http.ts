@@ -60,6 +60,7 @@ import { fetchWith } from "./fetch/token-fetch.js";
 import { FetchTransport } from "./fetch/transport.js";
 
 export { ProglogError } from "../common/errors.js";
+export type { CursorConsumer } from "../common/api/cursors/shares.js";
 export type { CursorDescription, LogDescription } from "../common/api/log-description.js";
 export type {
   HttpBatchOptions,

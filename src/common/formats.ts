@@ -82,4 +82,10 @@ export const formatFor = {
   tenants: 10,
   /** The event of a failed attempt has the error's code and causes. */
   eventCauses: 10,
+
+  // Release 0.12.0
+  /** Several consumers can share a cursor. */
+  sharedCursors: 11,
+  /** A cursor at offset 0 stands at the oldest record, wherever the log starts. */
+  cursorsAtStart: 11,
 } as const;

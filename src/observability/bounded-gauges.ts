@@ -19,6 +19,9 @@ export const boundedGaugeTable = {
   proglog_cursor_lag: {
     help: "Unread records that still exist, by log and cursor, on the leader.",
   },
+  proglog_cursor_lag_seconds: {
+    help: "Age of the oldest unread record, by log and cursor, on the leader.",
+  },
   proglog_cursor_deleted: {
     help: "Unread records that were deleted, by log and cursor, on the leader.",
   },
@@ -45,6 +48,13 @@ export interface CursorReading {
   readonly deleted?: number;
 }
 
+/** A subject of its own, so that it never displaces a cursor's lag in records. */
+export interface AgeReading {
+  readonly log: string;
+  readonly cursor: string;
+  readonly lagMs: number;
+}
+
 export interface LogReading {
   readonly log: string;
   readonly endOffset: number;
@@ -60,6 +70,7 @@ export interface BoundedReading {
   readonly unreadQueueCount: number;
   readonly cursors: readonly CursorReading[];
   readonly logs: readonly LogReading[];
+  readonly ages?: readonly AgeReading[];
 }
 
 /** What a node shows that doesn't lead. */
@@ -76,13 +87,13 @@ const seriesPerLog = 2;
 
 /** The gauges in Prometheus's text format. */
 export function* boundedText(reading: BoundedReading): Steps<string> {
-  const { seriesMax, queues, unreadQueueCount, cursors, logs } = reading;
+  const { seriesMax, queues, unreadQueueCount, cursors, logs, ages = [] } = reading;
   const texts = new Map<string, string>();
   const add = ([name, labels, value]: Series): void => {
     texts.set(name, `${texts.get(name) ?? ""}${name}${labelsText(labels)} ${value}\n`);
   };
   // Sorting takes about 1 µs for each subject.
-  yield (queues.length + cursors.length + logs.length) / 10;
+  yield (queues.length + cursors.length + logs.length + ages.length) / 10;
   let shown = 0;
   for (const subject of byUrgency(reading)) {
     if (shown === seriesMax) break;
@@ -97,7 +108,7 @@ export function* boundedText(reading: BoundedReading): Steps<string> {
   const ofIndexes = logs.filter(({ indexBytes = 0 }) => indexBytes > 0).length;
   const ofTenants = queues.filter(({ tenantLimited }) => tenantLimited === true).length;
   const ofQueues = queueCount * seriesPerQueue + ofTenants;
-  const all = ofQueues + ofCursors + logs.length * seriesPerLog + ofIndexes;
+  const all = ofQueues + ofCursors + logs.length * seriesPerLog + ofIndexes + ages.length;
   add(["proglog_series_left_out", {}, all - shown]);
   return Object.entries(boundedGaugeTable)
     .map(([name, { help }]) => {
@@ -106,13 +117,14 @@ export function* boundedText(reading: BoundedReading): Steps<string> {
     .join("");
 }
 
-type Subject = QueueStatus | CursorReading | LogReading;
+type Subject = QueueStatus | CursorReading | LogReading | AgeReading;
 
 /**
  * Queues come before cursors, because the lag of an abandoned cursor outgrows any backlog. But idle
- * queues fill only half of the series, so that they can't displace the cursors. Logs come last.
+ * queues fill only half of the series, so that they can't displace the cursors. Then come logs, and
+ * the cursors' lag in seconds.
  */
-function byUrgency({ seriesMax, queues, cursors, logs }: BoundedReading): Subject[] {
+function byUrgency({ seriesMax, queues, cursors, logs, ages = [] }: BoundedReading): Subject[] {
   const backlogOf = (queue: QueueStatus): number =>
     queue.waiting + queue.active + queue.dead + Math.sign(lostCountOf(queue));
   const sorted = largestFirst(queues, backlogOf);
@@ -125,6 +137,7 @@ function byUrgency({ seriesMax, queues, cursors, logs }: BoundedReading): Subjec
     ...largestFirst(cursors, ({ lag, deleted = 0 }) => lag + deleted),
     ...sorted.slice(firstCount),
     ...largestFirst(logs, ({ bytes, indexBytes = 0 }) => bytes + indexBytes),
+    ...largestFirst(ages, ({ lagMs }) => lagMs),
   ];
 }
 
@@ -134,6 +147,8 @@ function largestFirst<Item>(items: readonly Item[], sizeOf: (item: Item) => numb
 
 function seriesOf(subject: Subject): Series[] {
   const { log } = subject;
+  if ("lagMs" in subject)
+    return [["proglog_cursor_lag_seconds", { log, cursor: subject.cursor }, subject.lagMs / 1000]];
   if ("lag" in subject) {
     const { cursor, lag, deleted } = subject;
     const series: Series[] = [["proglog_cursor_lag", { log, cursor }, lag]];

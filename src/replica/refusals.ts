@@ -2,6 +2,7 @@
  * The errors for appends and changes that weren't applied. A handover of leadership is the only
  * change that may still happen after its error (`transfer-unconfirmed`).
  */
+import { sharedConsumersMax } from "../common/api/cursors/shares.js";
 import { ProglogError } from "../common/errors.js";
 import type { Refusal } from "../raft/index.js";
 import type { CursorAnswer } from "../state-machine/cursors/table.js";
@@ -23,6 +24,15 @@ export function cursorError({ row, fault }: CursorAnswer): ProglogError {
     return new ProglogError("unknown-cursor", "There is no such cursor, or its log was deleted.");
   }
   const { name = "", offset = 0, holder = "" } = row ?? {};
+  if (fault === "taken" && row?.shares !== undefined) {
+    const detail = "A consumer group shares the cursor now, and this caller has no share of it.";
+    const fields = { holder: "A consumer group", offset };
+    return new ProglogError("cursor-taken", detail, { fields });
+  }
+  if (fault === "full") {
+    const detail = `The cursor has reached its limit of ${sharedConsumersMax} consumers.`;
+    return new ProglogError("overloaded", detail, { retryable: false });
+  }
   if (fault === "taken") {
     const detail =
       holder === ""

@@ -187,6 +187,7 @@ const handlers: Handlers<NodeServices> = {
     return cursors.list(log, logId);
   },
   changeCursor: ({ cursors }, request, { signal }) => cursors.change(request, signal),
+  shareCursor: ({ cursors }, request, { signal }) => cursors.share(request, signal),
   async listAllCursors({ cursors, catchUp }, request, { scope }) {
     await catchUp.beforeList();
     return cursors.listAll(request, visibleTo(request, scope));

@@ -20,6 +20,9 @@ import {
   cursorChangeToWire,
   cursorFromWire,
   cursorToWire,
+  shareFromWire,
+  shareRequestFromWire,
+  shareToWire,
 } from "./cursors/cursors.js";
 import * as pages from "./keys/pages.js";
 import {
@@ -277,6 +280,7 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     [cursorChangeToWire, cursorChangeFromWire],
     [(found) => ({ cursor: cursorToWire(found) }), (wire) => cursorFromWire(wire.cursor)],
   ),
+  shareCursor: bind(log.shareCursor, [same, shareRequestFromWire], [shareToWire, shareFromWire]),
   listAllCursors: bind(log.listAllCursors, queues.listing, [
     ({ cursors, next }) => ({ cursors: cursors.map(cursorToWire), next: next ?? undefined }),
     ({ cursors, next = null }) => ({ cursors: cursors.map(cursorFromWire), next }),

@@ -162,6 +162,9 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
     send: () => ["GET", "/cluster"],
     take: (json) => ({ ...(json as Out<"status">), members: listIn(json, "members") }),
   },
+  shareCursor: {
+    send: ({ log, name, ...fields }) => ["POST", `${cursorPath(log, name)}/share`, fields],
+  },
   listAllCursors: { send: (page) => ["GET", "/cursors", page] },
   putQueue: {
     send: ({ settings, ...queue }) => toQueue("PUT", "", { ...settings, ...queue }),

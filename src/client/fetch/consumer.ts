@@ -161,6 +161,7 @@ export class HttpConsumer {
       const first = run[0]?.offset ?? 0;
       if (!isWhole && first > this.#next) yield (this.#next = first);
       yield this.#each(run, loop);
+      if (this.#range.wants !== undefined) yield this.#next;
     }
   }
 
@@ -171,6 +172,7 @@ export class HttpConsumer {
     for (const record of records) {
       if (this.#range.signal.aborted) return;
       this.#next = record.offset + 1;
+      if (this.#range.wants?.(record) === false) continue;
       yield loop === undefined ? record : new HttpCursorRecord(record, loop);
     }
   }

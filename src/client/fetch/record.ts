@@ -215,7 +215,7 @@ export class HttpCursorRecord implements HttpConsumedRecord {
 
   /**
    * The fencing token of the consumer's claim, which increases with each claim; 0 without
-   * `exclusive`.
+   * `exclusive` or `shared`. With `shared`, compare epochs per key.
    */
   get epoch(): number {
     return this.#loop.epoch;

@@ -320,13 +320,13 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       loop === undefined ? new ConsumedRecord(record) : new CursorRecord(record, loop);
     if (needsIndex(range.match)) await this.#parts.keys?.pass(range);
     const match = range.match && ({ ...range.match, gaps: true } as const);
-    let stubCount = 0;
-    const onStub = (): void => void (stubCount += 1);
+    let leftOutCount = 0;
+    const onLeftOut = (): void => void (leftOutCount += 1);
     for await (const batch of new RangeReader(this.#reads, { ...range, match }).batches()) {
       const hasRecords = batch.count > 0 && !isHole(batch);
-      const countBefore = stubCount;
-      if (hasRecords) yield ownRecords(batch, make, range.signal, onStub);
-      if (!hasRecords || stubCount > countBefore) yield endOffsetOf(batch);
+      const countBefore = leftOutCount;
+      if (hasRecords) yield ownRecords(batch, make, range, onLeftOut);
+      if (!hasRecords || leftOutCount > countBefore) yield endOffsetOf(batch);
     }
   }
 

@@ -2,6 +2,7 @@
  * The API types that describe a log and its cursors: names, what a log holds and keeps, and how far
  * readers have got.
  */
+import type { CursorConsumer } from "./cursors/shares.js";
 
 /** The name of the log that is a partition of a topic. The first has the topic's own name. */
 export function partitionName(topic: string, partition: number): string {
@@ -152,17 +153,24 @@ export interface CursorDescription {
   readonly name: string;
   /** Never used again for another cursor. */
   readonly id: number;
-  /** The next offset to read. */
+  /** The next offset to read. For a shared cursor, that of its slowest key. */
   readonly offset: number;
   /**
    * Number of offsets from the cursor to the end of the log, excluding those that retention has
    * deleted.
    */
   readonly lag: number;
+  /**
+   * The age of the oldest unread record, in milliseconds. Only listings have it, and only if there
+   * is such a record. It's an estimate if the record is offloaded.
+   */
+  readonly lagMs?: number;
   /** Number of unread records that retention has deleted; missing if there are none. */
   readonly deleted?: number;
-  /** The name of the consumer that has claimed it. */
+  /** The name of the exclusive consumer that has claimed it. */
   readonly holder: string | null;
+  /** The consumers that share it, oldest first; missing if there are none. */
+  readonly consumers?: readonly CursorConsumer[];
   /** Increases with each claim and release. */
   readonly epoch: number;
   /** When it was last moved (RFC 3339). */

@@ -17,6 +17,7 @@ import type { BucketProgress, BucketReport, BucketTask } from "./bucket/calls.js
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
 import type { StateAnswer, StateRequest } from "./comparison.js";
+import type { Share, ShareRequest } from "./cursors/shares.js";
 import type { KeyHistoryRequest, KeysRequest, RecordPage } from "./keys/pages.js";
 import type { KeyRead, KeyReadRequest } from "./keys/keys.js";
 import type {
@@ -136,6 +137,7 @@ interface Shapes {
   listCursors: [InLog, readonly CursorDescription[]];
   /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
   changeCursor: [CursorRequest & Ticketed, CursorDescription];
+  shareCursor: [ShareRequest, Share];
   listAllCursors: [Listing, CursorsPage];
   putQueue: [queue.PutQueueRequest & Ticketed, queue.PutQueue];
   findQueue: [queue.InQueue, queue.QueueStatus];
@@ -262,6 +264,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   findCursor: { ...read, needs: 2 },
   listCursors: { ...read, needs: 2 },
   changeCursor: { ...write, isFrequent: true, waitMs: claimWaitMs, subject: theCursor, needs: 2 },
+  shareCursor: { ...write, repeat: "safe", isFrequent: true, waitMs: askedWaitMs, needs: 12 },
   listAllCursors: { ...read, isListing: true, needs: 3 },
   putQueue: {
     ...write,

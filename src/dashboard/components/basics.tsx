@@ -10,7 +10,7 @@ import { address, linkTo } from "../data/address.js";
 import type { Parameters } from "../data/address.js";
 import type { Tone } from "../data/cluster-health.js";
 import type { Concern } from "../data/concerns.js";
-import { count, fullTime, known } from "../data/format.js";
+import { count, duration, fullTime, known } from "../data/format.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { Floating, isLoading, Pending } from "./stable-layout.js";
@@ -102,12 +102,22 @@ export function Concerns({ of }: { readonly of: readonly Concern[] }): VNode {
   );
 }
 
-/** A reader's lag, with the unread records that retention has deleted. */
-export function Lag(props: { readonly lag: number | null; readonly deleted?: number }): VNode {
-  const { lag, deleted = 0 } = props;
+/** A reader's lag, with the age of its oldest record, and the unread ones that were deleted. */
+export function Lag(props: {
+  readonly lag: number | null;
+  readonly lagMs?: number;
+  readonly deleted?: number;
+}): VNode {
+  const { lag, lagMs, deleted = 0 } = props;
   return (
     <>
       {known(lag, count)}
+      {lagMs !== undefined && (
+        <small>
+          <br />
+          {duration(lagMs)} behind
+        </small>
+      )}
       {deleted > 0 && (
         <small>
           <br />+ {count(deleted)} deleted

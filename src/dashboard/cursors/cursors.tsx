@@ -14,10 +14,13 @@ import type { Column } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
 import { readerConcerns } from "../data/concerns.js";
 import type { RatedLog } from "../data/concerns.js";
-import { count } from "../data/format.js";
+import { count, counted } from "../data/format.js";
+import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
+
+const openConsumersMax = 5;
 
 interface InLog {
   readonly log: RatedLog;
@@ -45,7 +48,7 @@ export function CursorList(
       rank: ({ offset }) => offset,
     },
     { title: "Lag", kind: "number", cell: (one) => <Lag {...one} />, rank: ({ lag }) => lag },
-    { title: "Holder", cell: ({ holder }) => visible(holder ?? "–") },
+    { title: "Holder", cell: (one) => <Holders {...one} /> },
     { title: "Last moved", kind: "tight", cell: ({ movedAt }) => <Time at={movedAt} /> },
     { title: "Actions", kind: "actions", cell: (cursor) => <Reset {...props} cursor={cursor} /> },
   ];
@@ -58,11 +61,67 @@ export function CursorList(
         rows={cursors.value}
         hasFailed={cursors.problem !== undefined}
         idOf={({ id }) => id}
-        textOf={({ name, group, holder }) => `${group ?? name} ${holder ?? ""}`}
+        textOf={(one) => `${one.group ?? one.name} ${holdersOf(one)}`}
         order="Lag"
         empty="This log has no cursors. A cursor appears when a consumer first commits."
       />
     </>
+  );
+}
+
+/** The cursors of all logs, beside Kafka's groups. They are the consumer groups of our clients. */
+export function AllCursors({ logs }: { readonly logs: readonly RatedLog[] }): VNode {
+  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>(["cursors"]));
+  const rates = new Map(logs.map(({ name, rate }) => [name, rate]));
+  const columns: Column<CursorDescription>[] = [
+    {
+      title: "Name",
+      cell: ({ log, name }) => (
+        <a href={linkTo(["logs", log], { tab: "cursors" })}>{visible(name)}</a>
+      ),
+      rank: ({ name }) => name,
+    },
+    { title: "Log", cell: ({ log }) => log, rank: ({ log }) => log },
+    {
+      title: "Status",
+      kind: "wide",
+      cell: (one) => <Concerns of={readerConcerns(one, rates.get(one.log))} />,
+    },
+    { title: "Lag", kind: "number", cell: (one) => <Lag {...one} />, rank: ({ lag }) => lag },
+    { title: "Holder", cell: (one) => <Holders {...one} /> },
+  ];
+  return (
+    <>
+      <LoadStatus of={cursors} what="the cursors" />
+      <List
+        title="Cursors"
+        columns={columns}
+        rows={cursors.value?.filter(({ group, consumers }) => consumers ?? group === undefined)}
+        hasFailed={cursors.problem !== undefined}
+        idOf={({ id }) => id}
+        textOf={(one) => `${one.name} ${one.log} ${holdersOf(one)}`}
+        order="Lag"
+        empty="There are no cursors. With shared: true, a cursor's consumers form a group."
+      />
+    </>
+  );
+}
+
+function holdersOf({ holder, consumers = [] }: CursorDescription): string {
+  return holder ?? consumers.map((one) => one.holder).join(" ");
+}
+
+function Holders({ holder, consumers }: CursorDescription): VNode {
+  if (consumers === undefined) return <>{visible(holder ?? "–")}</>;
+  return (
+    <details open={consumers.length <= openConsumersMax}>
+      <summary>{counted(consumers.length, "consumer")}</summary>
+      {consumers.map((one) => (
+        <div>
+          {visible(one.holder)} <span class="sub">lag {count(one.lag)}</span>
+        </div>
+      ))}
+    </details>
   );
 }
 
@@ -79,7 +138,9 @@ function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescri
   const name = visible(cursor.group ?? cursor.name);
   const submit = async (form: HTMLFormElement): Promise<string> => {
     const offset = Number(fieldOf(form, "offset"));
-    const body = JSON.stringify({ offset, reset: true, id: cursor.id, logId: log.id });
+    // Offset 0 stands for the oldest record, even after retention has deleted more.
+    const to = offset <= log.startOffset && cursor.group === undefined ? 0 : offset;
+    const body = JSON.stringify({ offset: to, reset: true, id: cursor.id, logId: log.id });
     await requestChange(pathOf(["logs", log.name, "cursors", cursor.name]), {
       method: "PUT",
       body,
@@ -113,7 +174,11 @@ function Target(props: {
         It is at offset {count(offset)}. If you move it back, its reader gets records again. If you
         move it forward, its reader skips records.
       </p>
-      <p>Stop its consumers first. A running Kafka consumer would overwrite the new offset.</p>
+      <p>
+        {props.cursor.consumers === undefined
+          ? "Stop its consumers first. A running Kafka consumer would overwrite the new offset."
+          : "All of its consumers continue from the new offset."}
+      </p>
       <PartitionNotice log={props.log}>The other partitions stay as they are.</PartitionNotice>
       <label>
         New offset

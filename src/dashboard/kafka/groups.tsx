@@ -8,6 +8,7 @@ import type { GroupSummary } from "../../common/api/kafka/topics.js";
 import { Chip, Concerns, Heading, Lag, LoadStatus } from "../components/basics.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
+import { AllCursors } from "../cursors/cursors.js";
 import { linkTo } from "../data/address.js";
 import { groupConcerns, severityOf, topicRates } from "../data/concerns.js";
 import type { RatedLog } from "../data/concerns.js";
@@ -29,12 +30,13 @@ export function GroupState({ state }: Pick<GroupSummary, "state">): VNode {
   return <Chip tone={stateTones[state]}>{state}</Chip>;
 }
 
-/** The groups of all topics. */
+/** The groups of all topics, and the cursors of all logs. */
 export function GroupsPage({ logs }: { readonly logs: readonly RatedLog[] }): VNode {
   return (
     <>
       <Heading title="Consumer groups" />
       <GroupList groups={useGroups()} logs={logs} />
+      <AllCursors logs={logs} />
     </>
   );
 }

@@ -2,6 +2,7 @@
  * /logs/{name}/cursors: cursors, and claims on them. A cursor is a named position in a log. Readers
  * move it forward.
  */
+import { shareActions } from "../../common/api/cursors/shares.js";
 import { claimLeaseMs } from "../../common/api/log-description.js";
 import type { ErrorCode } from "../../common/errors.js";
 import {
@@ -174,4 +175,41 @@ const release = jsonRoute({
   },
 });
 
-export const cursorRoutes: readonly Route[] = [list, listAll, show, put, remove, claim, release];
+const share = jsonRoute({
+  method: "POST",
+  path: "/logs/{name}/cursors/{cursor}/share",
+  operation: "shareCursor",
+  operationId: "shareCursor",
+  summary: "Join or leave the consumers that share a cursor, or renew a share",
+  description:
+    "take joins the group, or trades the share with this epoch for a new one. renew extends the " +
+    "share's lease, and waits up to waitMs for it to be outdated. leave gives up the share.",
+  body: {
+    required: ["action", "consumer"],
+    properties: {
+      id: cursorId,
+      action: { type: "string", enum: shareActions },
+      consumer: { ...text, description: "A random id of the consumer" },
+      holder: text,
+      epoch: epochSchema,
+      waitMs: waitSchema,
+      leaseMs: { type: "integer", ...claimLeaseMs },
+    },
+  },
+  responses: { 200: { description: "The consumer's share", content: json(schema("Share")) } },
+  problems: [...changeProblems, "overloaded", ...bodyProblems],
+  async answer(exchange, given, log = "", name = "") {
+    return [200, await exchange.call("shareCursor", { ...given, log, name })];
+  },
+});
+
+export const cursorRoutes: readonly Route[] = [
+  list,
+  listAll,
+  show,
+  put,
+  remove,
+  claim,
+  release,
+  share,
+];

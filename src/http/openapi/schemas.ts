@@ -397,13 +397,35 @@ export const schemas = {
       id: { ...integer, description: "Never used again for another cursor" },
       offset: { ...integer, description: "The next offset to read" },
       lag: { ...integer, description: "Number of unread records that still exist" },
+      lagMs: {
+        ...integer,
+        description: "In listings: the age of the oldest unread record, if any",
+      },
       deleted: { ...integer, description: "Number of unread records that were deleted, if any" },
       holder: { type: ["string", "null"], description: "Who has claimed it" },
+      consumers: {
+        type: "array",
+        description: "The consumers that share it, if any",
+        items: objectOf({ holder: text, lag: integer, shardCount: integer }),
+      },
       epoch: { ...integer, description: "Rises with each claim and release" },
       movedAt: timestamp,
       group: { ...text, description: "The consumer group that commits it, if one does" },
     },
   },
+  Share: objectOf({
+    id: { ...integer, description: "The cursor's id" },
+    epoch: {
+      ...integer,
+      description: "Pass it with each move, which then moves only these shards",
+    },
+    offset: { ...integer, description: "The next offset to read, and the from of the next move" },
+    lag: integer,
+    shards: { type: "array", items: integer, description: "The shards to read, from 0 to 255" },
+    offsets: { type: "array", items: integer, description: "The next offset of each shard" },
+    isOutdated: { type: "boolean", description: "Commit what you have, and take a new share" },
+    isMoved: { type: "boolean", description: "The whole cursor was moved; take a new share" },
+  }),
   Queue: objectOf(
     {
       ...{ log: text, name: text, id: integer, ...requiredSettings },

@@ -50,6 +50,8 @@ interface StreamPlan {
   readonly isEventSource: boolean;
   /** Maximum number of records; undefined for all. */
   readonly limit: number | undefined;
+  /** The time in `from`. If it's in the future, the stream starts before it. */
+  readonly sinceMs: number | undefined;
 }
 
 interface StreamSource {
@@ -137,8 +139,10 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
   const follow = given.boolean("follow") ?? (isEvents && to === undefined);
   if (follow && to !== undefined) throw invalid('Give either "to" or "follow", not both.', "to");
   const resumed = isResumed ? startAfter(lastEventId) : undefined;
+  const from = given.from();
   return {
     type,
+    sinceMs: from.kind === "timestamp" ? from.timestampMs : undefined,
     find: async () => {
       await exchange.findLog();
       const { host, log, logId, logName, signal } = exchange;
@@ -238,15 +242,18 @@ function streamHeaders(type: StreamType): Record<string, string> {
 async function pump(writer: StreamWriter, plan: StreamPlan, source: StreamSource): Promise<void> {
   const { batches, pending, signal } = source;
   let left = plan.limit ?? Infinity;
+  let { sinceMs } = plan;
   for (let result = await pending; result.done !== true; result = await batches.next()) {
     const delivery = result.value;
-    if (delivery instanceof Round && delivery.count < left) {
+    if (delivery instanceof Round && delivery.count < left && sinceMs === undefined) {
       await writer.addRound(delivery, signal);
       left -= delivery.count;
       continue;
     }
     for (const batch of batchesOf(delivery)) {
       if (batch.count === 0) writer.progress(batch.offset, plan.request.match);
+      if (batch.count === 0 || batch.timestampMs < (sinceMs ?? 0)) continue;
+      sinceMs = undefined;
       for (const slice of slicesOf(batch, sliceCount)) {
         await writer.turn(slice, signal);
         for (const record of decodeBatch(slice)) {

@@ -143,6 +143,7 @@ const ownLanes: ReadonlyMap<string, LaneName> = new Map([
   [bindings.takeJobs.path, "urgent-calls"],
   [bindings.settleJobs.path, "urgent-calls"],
   [bindings.changeCursor.path, "urgent-calls"],
+  [bindings.shareCursor.path, "urgent-calls"],
   [bindings.status.path, "urgent-calls"],
   [callsPath, "urgent-calls"],
   [produceBatchMethod.path, "urgent-calls"],

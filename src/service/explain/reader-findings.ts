@@ -28,6 +28,7 @@ export function explainReaders(facts: ReaderFacts): Finding[] {
     ...explainEvents(facts),
     ...explainHeld(facts),
     ...explainSchedules(facts),
+    ...explainStuck(facts),
     ...explainCursors(facts),
   ];
 }
@@ -184,6 +185,17 @@ function explainSchedules({ latestSchedule: latest }: ReaderFacts): Finding[] {
   ]);
 }
 
+function explainStuck({ stuckConsumers }: ReaderFacts): Finding[] {
+  const stuck = worstFirst(stuckConsumers, "stuckMs");
+  const names = stuck.map(({ holder, log, name }) => `${JSON.stringify(holder)} of ${log}/${name}`);
+  return warning("consumer-stuck", stuck, ({ log, offset, stuckMs }) => [
+    `Records have waited for up to ${timeText(stuckMs)} without a commit by ` +
+      `${listed(names, "consumer")}. Its keys wait, while other consumers continue.`,
+    "Check whether its handler hangs, and restart it. To see the next records, run " +
+      `proglog consume --log ${log} --from ${offset} --json`,
+  ]);
+}
+
 function explainCursors({ readers }: ReaderFacts): Finding[] {
   const having = (concern: string): Reader[] =>
     readers.filter((reader) => cursorConcernOf(reader, reader.rate) === concern);
@@ -195,7 +207,7 @@ function explainCursors({ readers }: ReaderFacts): Finding[] {
         `${readerNames(overtaken)} hadn't reached.`,
       log === undefined
         ? "Start the group, or move it with proglog groups reset. Increase the topic's retention."
-        : "Move such a cursor to the start of its log with proglog cursors set, or delete it. " +
+        : "Move such a cursor with proglog cursors set NAME earliest --reset, or delete it. " +
           "Increase the log's retention.",
     ]),
     ...warning("reader-behind", behind, ({ log, lag }) => [

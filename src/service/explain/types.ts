@@ -92,6 +92,7 @@ export const findingTable = {
   "backup-behind": "the backup lags by more than its interval and ten seconds",
   "local-limit-ignored": "a log's local limit has no effect: it's compacted, or there is no bucket",
   "unread-deleted": "retention has deleted records that a cursor or a group hadn't reached",
+  "consumer-stuck": "a consumer of a shared cursor holds keys, but has stopped committing",
   "reader-behind": "a cursor or a group is far behind the end of its logs",
 } as const;
 

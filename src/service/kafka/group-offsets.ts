@@ -9,9 +9,10 @@ import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { formatFor } from "../../common/formats.js";
 import type { Replica } from "../../replica/replica.js";
-import { isUnused } from "../../state-machine/cursors/table.js";
+import { isHeld, isUnused } from "../../state-machine/cursors/table.js";
 import type { Commit, CommitFault, CursorChange } from "../../state-machine/cursors/table.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
+import { shownOffset } from "../cursors/unread.js";
 import { holdingPermit, noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { GroupMembers, bytesPerWeight } from "./group-members.js";
@@ -38,6 +39,7 @@ export interface StoredOffset extends GroupOffset {
   readonly cursor: number;
   /** False if only other readers have used the cursor. */
   readonly isCommitted: boolean;
+  /** True if it has an exclusive consumer, or shared ones. */
   readonly isClaimed: boolean;
 }
 
@@ -47,6 +49,8 @@ export type OffsetFault = CommitFault | "note-too-large" | "commit-too-large";
 export interface CommitOptions {
   /** False if the caller may only move cursors that a group has created. */
   readonly canMoveAny: boolean;
+  /** True for an operator's reset, which also moves a cursor that consumers share. */
+  readonly isReset?: boolean;
   /** Called right before the entry is proposed. It throws to refuse the commit. */
   readonly allow: () => void;
 }
@@ -94,7 +98,7 @@ export class GroupOffsets {
   async commit(
     group: string,
     offsets: readonly GroupOffset[],
-    { canMoveAny, allow }: CommitOptions,
+    { canMoveAny, isReset = false, allow }: CommitOptions,
   ): Promise<(OffsetFault | undefined)[]> {
     const { replica, logs, cursorsMax } = this.#parts;
     if (!replica.isLeader) throw noLeaderError(replica);
@@ -116,7 +120,9 @@ export class GroupOffsets {
     const bytes = Buffer.byteLength(JSON.stringify(rows));
     if (bytes > commitBytesMax) return faults.map((fault) => fault ?? "commit-too-large");
     const name = cursorNameOf(group);
-    const commit: Commit = { type: "commit", name, offsets: rows, canMoveAny, cursorsMax };
+    const isOfAll = isReset && replica.formats.applied >= formatFor.sharedCursors;
+    const rights = { canMoveAny, ...(isOfAll && { isOfAll }) };
+    const commit: Commit = { type: "commit", name, offsets: rows, ...rights, cursorsMax };
     const applying = replica.change("cursors", commit, rows.length + bytes / bytesPerWeight);
     this.#underWay.set(commit, applying);
     const answer = await holdingPermit(replica, applying, () => this.#underWay.delete(commit));
@@ -159,13 +165,16 @@ export class GroupOffsets {
     return this.#parts.replica.state.cursors.rows({ name }).map((row) => this.#stored(row));
   }
 
-  #stored({ cursor, log, offset, commit, holder }: CursorRow): StoredOffset {
+  #stored(row: CursorRow): StoredOffset {
+    const { replica } = this.#parts;
+    const { cursor, log, commit } = row;
     return {
       cursor,
-      log: this.#parts.replica.state.logTable.nameOf(log) ?? "",
-      ...(commit ?? { offset, note: "" }),
+      log: replica.state.logTable.nameOf(log) ?? "",
+      offset: shownOffset(replica, row, (commit ?? row).offset),
+      note: commit?.note ?? "",
       isCommitted: commit !== undefined,
-      isClaimed: holder !== "",
+      isClaimed: isHeld(row),
     };
   }
 

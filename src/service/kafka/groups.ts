@@ -25,7 +25,7 @@ import { assignedIn } from "./assignment.js";
 import type { ActiveGroup } from "./group-members.js";
 import { checkGroupName, cursorNameOf, groupOf } from "./group-names.js";
 import type { GroupOffsets } from "./group-offsets.js";
-import { unreadAt } from "../cursors/unread.js";
+import { positionOf } from "../cursors/unread.js";
 
 /** Truncates ids for display. A client chooses its id and instance id, of up to 32 KiB each. */
 const shownCharactersMax = 255;
@@ -117,7 +117,6 @@ export class Groups {
 
   /** Undefined if there is no such group, as far as this caller can see. */
   #summaryOf({ name, rows, active }: Known, visible: VisibleLogs): GroupSummary | undefined {
-    const { logs } = this.#parts.replica;
     const { logTable } = this.#parts.replica.state;
     const topicAt = ({ log }: CursorRow): string => topicOf(logTable.nameOf(log) ?? "");
     const assignedMembers = active?.assignedMembers ?? [];
@@ -135,7 +134,7 @@ export class Groups {
       const topic = topicAt(row);
       const before = lags.get(topic);
       if (before === undefined) continue;
-      const unread = unreadAt(row.offset, logs.boundsOf(row.log));
+      const unread = positionOf(this.#parts.replica, row);
       lags.set(topic, before + unread.lag);
       lag += unread.lag;
       deleted += unread.deleted ?? 0;
@@ -162,7 +161,7 @@ export class Groups {
       const row = replica.state.cursors.find(id, name);
       if (row === undefined) return { ...fields, offset: null, lag: null, movedAt: null };
       const movedAt = new Date(row.movedMs).toISOString();
-      return { ...fields, offset: row.offset, ...unreadAt(row.offset, ends), movedAt };
+      return { ...fields, ...positionOf(replica, row), movedAt };
     });
   }
 }

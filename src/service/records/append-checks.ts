@@ -16,6 +16,7 @@ import { checkConditions, keepsKeys, keysNotKept } from "../keys/guard.js";
 import { invalid, isOffset } from "./log-handle.js";
 import type { LogHandle, ReplicatedLogOptions, ReplicatedLogParts } from "./log-handle.js";
 import { proposeVoid } from "./outcome.js";
+import { storedFrom } from "../cursors/unread.js";
 
 /** Maximum timeout of an append. A waiting append uses memory even if its client has gone. */
 const timeoutMsMax = 600_000;
@@ -123,7 +124,8 @@ export function cursorStepOf(
   const { log, name, id, from, to, epoch = 0 } = cursor;
   const row = replica.state.cursors.find(replica.state.logTable.find(log) ?? -1, name);
   const isMatch = row !== undefined && (id ?? row.cursor) === row.cursor;
-  return isMatch ? { cursor: row.cursor, from, to, epoch } : undefined;
+  if (!isMatch) return undefined;
+  return { cursor: row.cursor, from: storedFrom(replica, row, from, epoch), to, epoch };
 }
 
 /**

@@ -7,18 +7,31 @@
  * decides this by its clock, and releases the claim with an entry. Nothing here uses a clock,
  * because the table must be the same on all members.
  *
- * The offsets of consumer groups are cursors too. A cursor that a group has created belongs to that
+ * Several consumers may share a cursor instead (shares.ts). Each has an epoch of its own, and a move
+ * with that epoch moves only its part of the keys.
+ *
+ * The offsets of Kafka's groups are cursors too. A cursor that a group has created belongs to that
  * group, and expires if it isn't used. Other cursors never expire, even if a group commits them.
  *
  * Invariants: a cursor's number is never used again. A cursor is never beyond the end of its log.
  * From format 3 on, a claim has a higher epoch than all claims of deleted cursors.
  */
+import { sharedConsumersMax } from "../../common/api/cursors/shares.js";
 import { present } from "../../common/assert.js";
 import { RowMap } from "../../common/row-map.js";
 import type { Checkpoint, Floors } from "../../storage/checkpoint/checkpoint.js";
-import type { CursorRow } from "../../storage/checkpoint/rows.js";
+import type { CursorRow, ShareRow } from "../../storage/checkpoint/rows.js";
 import { highest } from "../inheritance.js";
 import type { Inherit } from "../inheritance.js";
+import {
+  offsetsOf,
+  shareOf,
+  shareWith,
+  withAllMoved,
+  withShareChanged,
+  withShareMoved,
+  withShareTaken,
+} from "./shares.js";
 
 /** A change of a cursor. Changes from the same turn of the event loop share an entry. */
 export type CursorChange =
@@ -36,6 +49,8 @@ export type CursorChange =
       readonly type: "move";
       readonly offset: number;
       readonly from?: number | undefined;
+      /** Set unless a consumer moves the cursor. The move then covers all shares (format 11). */
+      readonly isOfAll?: true | undefined;
     })
   /** Moves the cursor forward or back. */
   | (OfCursor & { readonly type: "set"; readonly offset: number })
@@ -46,12 +61,22 @@ export type CursorChange =
     })
   | (OfCursor & { readonly type: "release" })
   | { readonly type: "delete"; readonly cursor: number }
+  | ShareChange
   | Commit
   /** Postpones the cursor's expiry, because its consumer group still has members (format 3). */
   | { readonly type: "keep"; readonly cursor: number }
   /** Deletes a group's cursor, unless it has been used since `beforeMs` (format 3). */
   | { readonly type: "expire"; readonly cursor: number; readonly beforeMs: number }
   | ExpiryCheck;
+
+/** A change of a shared cursor's consumers (format 11). */
+type ShareChange =
+  /** Gives the consumer a new share, unless it has one with another epoch than this. */
+  | (OfCursor & Pick<ShareRow, "consumer" | "holder" | "leaseMs"> & { readonly type: "take" })
+  /** Ends the consumer's share. With an epoch above 0, only if the share has that epoch. */
+  | (OfCursor & { readonly type: "leave"; readonly consumer: string })
+  /** Lets the other consumers have the free shards that this share was meant to take. */
+  | (OfCursor & { readonly type: "late"; readonly consumer: string });
 
 /**
  * Records that the leader has checked for expired cursors of consumer groups (format 4). If the
@@ -71,6 +96,8 @@ export interface Commit {
   readonly offsets: readonly (readonly [log: number, offset: number, note: string])[];
   /** If false, the commit may only move cursors that a consumer group has created. */
   readonly canMoveAny: boolean;
+  /** Set for an operator's reset, which also moves a cursor that consumers share (format 11). */
+  readonly isOfAll?: true | undefined;
   /** The commit can't create a cursor if the cluster already has this many. */
   readonly cursorsMax: number;
 }
@@ -88,7 +115,7 @@ interface OfCursor {
 }
 
 /** Why a change had no effect. */
-export type CursorFault = "unknown" | "taken" | "moved" | "beyond-end";
+export type CursorFault = "unknown" | "taken" | "moved" | "beyond-end" | "full";
 
 /** A cursor after its change, or why the change had no effect. */
 export interface CursorAnswer {
@@ -109,6 +136,14 @@ export interface CursorStep {
   readonly epoch: number;
 }
 
+interface Move {
+  readonly offset: number;
+  readonly movedMs: number;
+  /** The share to move; undefined for the whole cursor. */
+  readonly share: ShareRow | undefined;
+  readonly canGoBack: boolean;
+}
+
 /** Where a log ends; undefined if there is no such log. */
 type EndOf = (log: number) => number | undefined;
 
@@ -121,8 +156,10 @@ export const inheritCursors: Inherit = (saved, skip) => {
   // Drop `lookedMs` to restart the expiry period of the consumer groups' cursors. The next expiry
   // check (`ExpiryCheck`) then marks them all as just used.
   const { lookedMs: _, ...floors } = saved.floors;
-  const released = (row: CursorRow): CursorRow =>
-    row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };
+  const released = (row: CursorRow): CursorRow => {
+    const { shares: _shares, ...rest } = row;
+    return isHeld(row) ? { ...rest, holder: "", epoch: row.epoch + 1 } : row;
+  };
   return {
     ...saved,
     cursors: saved.cursors.map(released),
@@ -144,7 +181,7 @@ export class CursorTable {
   /** Cursor numbers, indexed by log and then name. `#byName` has them by name and then log. */
   readonly #byLog = new Map<number, Map<string, number>>();
   readonly #byName = new Map<string, Map<number, number>>();
-  /** The numbers of the cursors that have a holder. */
+  /** The numbers of the cursors that have a holder or shares. */
   readonly #held = new Set<number>();
   readonly #endOf: EndOf;
 
@@ -187,7 +224,7 @@ export class CursorTable {
   }
 
   #set(row: CursorRow): void {
-    const { cursor, log, name, holder } = row;
+    const { cursor, log, name } = row;
     if (!this.#rows.has(cursor)) {
       this.#byLog.set(log, (this.#byLog.get(log) ?? new Map<string, number>()).set(name, cursor));
       this.#byName.set(
@@ -196,8 +233,8 @@ export class CursorTable {
       );
     }
     this.#rows.set(cursor, row);
-    if (holder === "") this.#held.delete(cursor);
-    else this.#held.add(cursor);
+    if (isHeld(row)) this.#held.add(cursor);
+    else this.#held.delete(cursor);
   }
 
   apply(change: CursorChange, movedMs: number): CursorAnswer {
@@ -214,26 +251,63 @@ export class CursorTable {
       if (change.type === "delete" || isUnused(row, change.beforeMs)) this.#delete(row);
       return { row };
     }
+    if ("consumer" in change) return this.#share(row, change, movedMs);
     const { epoch } = change;
     if (change.type === "claim" || change.type === "release") {
-      if (row.epoch !== epoch) return { row, fault: "taken" };
+      if (row.epoch !== epoch || row.shares !== undefined) return { row, fault: "taken" };
       if (change.type === "release") return this.#changed({ ...row, epoch: epoch + 1, holder: "" });
-      const next = Math.max(epoch, this.epochFloor ?? 0) + 1;
       const { leaseMs: _, ...rest } = row;
       const { holder, leaseMs } = change;
       return this.#changed({
         ...rest,
-        epoch: next,
+        epoch: this.#nextEpoch(row),
         holder,
         ...(leaseMs !== undefined && { leaseMs }),
       });
     }
-    const { offset } = change;
-    if (!this.#mayMove(row, epoch)) return { row, fault: "taken" };
-    if (change.type === "move" && row.offset < (change.from ?? 0)) return { row, fault: "moved" };
+    return this.#move(row, change, movedMs);
+  }
+
+  #nextEpoch({ epoch }: CursorRow): number {
+    return Math.max(epoch, this.epochFloor ?? 0) + 1;
+  }
+
+  #move(
+    row: CursorRow,
+    change: CursorChange & { readonly type: "move" | "set" },
+    movedMs: number,
+  ): CursorAnswer {
+    const { epoch, offset } = change;
+    const isSet = change.type === "set";
+    const share = isSet ? undefined : shareWith(row, epoch);
+    if (share === undefined && !this.#mayMove(row, epoch, isSet || change.isOfAll === true))
+      return { row, fault: "taken" };
+    if (share?.isMoved) {
+      const isPassed = offsetsOf(row, share.shards).every((next) => next >= offset);
+      return isPassed ? { row } : { row, fault: "moved" };
+    }
+    const before = (share ?? row).offset;
+    if (!isSet && before < (change.from ?? 0)) return { row, fault: "moved" };
     if (offset > (this.#endOf(row.log) ?? 0)) return { row, fault: "beyond-end" };
-    if (change.type === "move" && offset <= row.offset) return { row };
-    return this.#changed(moved(row, offset, movedMs));
+    if (!isSet && offset <= before) return { row };
+    return this.#changed(moved(row, { offset, movedMs, share, canGoBack: isSet }));
+  }
+
+  #share(row: CursorRow, change: ShareChange, movedMs: number): CursorAnswer {
+    const old = shareOf(row, change.consumer);
+    if (change.type === "take") {
+      if (row.holder !== "") return { row, fault: "taken" };
+      // The request is a repeat, or has arrived late.
+      if (old !== undefined && old.epoch !== change.epoch) return { row };
+      if (old === undefined && row.shares?.length === sharedConsumersMax)
+        return { row, fault: "full" };
+      const { consumer, holder, leaseMs } = change;
+      const share = { consumer, holder, ...(leaseMs !== undefined && { leaseMs }) };
+      return this.#changed(withShareTaken(row, { ...share, epoch: this.#nextEpoch(row), movedMs }));
+    }
+    if (old === undefined || ![0, old.epoch].includes(change.epoch)) return { row };
+    const next = change.type === "late" ? ({ ...old, isLate: true } as const) : undefined;
+    return this.#changed(withShareChanged(row, old, next));
   }
 
   #look({ nowMs, gapMsMax }: ExpiryCheck): CursorAnswer {
@@ -246,7 +320,7 @@ export class CursorTable {
   }
 
   #commit(
-    { name, canMoveAny, cursorsMax }: Commit,
+    { name, canMoveAny, isOfAll, cursorsMax }: Commit,
     [log, sent, note]: Commit["offsets"][number],
     nowMs: number,
   ): CommitFault | undefined {
@@ -259,13 +333,14 @@ export class CursorTable {
       row = { ...this.#newRow({ log, name, offset }, nowMs), usedMs: nowMs };
     }
     if (row.usedMs === undefined && !canMoveAny) return "foreign";
-    if (row.holder !== "") return "taken";
+    if (!this.#mayMove(row, 0, isOfAll === true)) return "taken";
     // Keep `movedMs` if the offset is unchanged. Otherwise a stuck consumer would look active.
     const movedMs = offset === row.offset ? row.movedMs : nowMs;
     // Never date the commit before the last expiry check. If the clock was set back temporarily,
     // the cursor could otherwise look old enough to expire once the clock is corrected.
     const usedMs = Math.max(nowMs, this.lookedMs ?? 0);
-    this.#set({ ...used(row, usedMs), offset, movedMs, commit: { offset: sent, note } });
+    const next = withAllMoved(used(row, usedMs), offset, true);
+    this.#set({ ...next, movedMs, commit: { offset: sent, note } });
     return undefined;
   }
 
@@ -317,31 +392,47 @@ export class CursorTable {
   faultOf({ cursor, from, to, epoch }: CursorStep): CursorAnswer | undefined {
     const row = this.#rows.get(cursor);
     if (row === undefined) return { row, fault: "unknown" };
-    if (!this.#mayMove(row, epoch)) return { row, fault: "taken" };
-    if (row.offset !== from) return { row };
+    const share = shareWith(row, epoch);
+    if (share === undefined && !this.#mayMove(row, epoch, false)) return { row, fault: "taken" };
+    if (share?.isMoved) return { row };
+    const { offset } = share ?? row;
+    if (offset !== from) return { row: { ...row, offset } };
     return to > (this.#endOf(row.log) ?? 0) ? { row, fault: "beyond-end" } : undefined;
   }
 
   /** Moves a cursor. Call this only if `faultOf` has returned undefined. */
-  step({ cursor, to }: CursorStep, movedMs: number): void {
+  step({ cursor, to: offset, epoch }: CursorStep, movedMs: number): void {
     const row = this.#rows.get(cursor);
-    if (row !== undefined) this.#set(moved(row, to, movedMs));
+    if (row === undefined) return;
+    this.#set(moved(row, { offset, movedMs, share: shareWith(row, epoch), canGoBack: false }));
   }
 
   /**
    * Checks the caller's epoch. A claimed cursor requires its current epoch, and an unclaimed one
    * accepts 0. From format 3 on, an unclaimed cursor also accepts its current epoch. This lets a
    * former holder move it, provided that nobody has claimed it since the release.
+   *
+   * @param isOfAll True if the move may cover the shares of other consumers.
    */
-  #mayMove({ holder, epoch: current }: CursorRow, epoch: number): boolean {
+  #mayMove(
+    { holder, epoch: current, shares }: CursorRow,
+    epoch: number,
+    isOfAll: boolean,
+  ): boolean {
+    if (shares !== undefined) return isOfAll && epoch === 0;
     if (holder !== "") return epoch === current;
     return epoch === 0 || (epoch === current && this.epochFloor !== undefined);
   }
 }
 
 /** True if the cursor belongs to a group, and nobody has used it since `beforeMs`. */
-export function isUnused({ usedMs, holder }: CursorRow, beforeMs: number): boolean {
-  return usedMs !== undefined && usedMs < beforeMs && holder === "";
+export function isUnused(row: CursorRow, beforeMs: number): boolean {
+  return row.usedMs !== undefined && row.usedMs < beforeMs && !isHeld(row);
+}
+
+/** True if the cursor has an exclusive consumer, or shared ones. */
+export function isHeld({ holder, shares }: CursorRow): boolean {
+  return holder !== "" || shares !== undefined;
 }
 
 function used(row: CursorRow, usedMs: number): CursorRow {
@@ -352,9 +443,15 @@ function used(row: CursorRow, usedMs: number): CursorRow {
  * Returns the row after an ordinary move, as opposed to a consumer group's commit. If a group uses
  * the cursor, its committed offset moves too.
  */
-function moved(row: CursorRow, offset: number, movedMs: number): CursorRow {
-  if (row.commit === undefined) return { ...row, offset, movedMs };
-  return { ...used(row, movedMs), offset, movedMs, commit: { offset, note: "" } };
+function moved(row: CursorRow, move: Move): CursorRow {
+  const { share, movedMs } = move;
+  const next = share
+    ? withShareMoved(row, share, move)
+    : withAllMoved(row, move.offset, move.canGoBack);
+  // The slowest key hasn't moved, so the cursor must not look active.
+  if (share !== undefined && next.offset === row.offset) return next;
+  if (row.commit === undefined) return { ...next, movedMs };
+  return { ...used(next, movedMs), movedMs, commit: { offset: next.offset, note: "" } };
 }
 
 function unlist<Outer, Inner>(

@@ -12,7 +12,7 @@ import { noRows } from "./rows.js";
 import type { Rows } from "./rows.js";
 
 /** The newest disk format that this release knows. */
-export const formatVersionMax = 10;
+export const formatVersionMax = 11;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow extends GivenSettings {

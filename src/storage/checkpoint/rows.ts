@@ -30,6 +30,29 @@ export interface CursorRow {
   readonly commit?: { readonly offset: number; readonly note: string } | undefined;
   /** Only if a group has created the cursor (format 3): when the group last used it. */
   readonly usedMs?: number | undefined;
+  /** The consumers that share the cursor, oldest first; missing if there are none (format 11). */
+  readonly shares?: readonly ShareRow[] | undefined;
+  /** The next offset of each shard, unless they are all equal. `offset` is the lowest (format 11). */
+  readonly shardOffsets?: readonly number[] | undefined;
+}
+
+/** The part of a shared cursor that one consumer holds (state-machine/cursors/shares.ts). */
+export interface ShareRow {
+  /** The consumer's random id. */
+  readonly consumer: string;
+  readonly holder: string;
+  readonly epoch: number;
+  readonly leaseMs?: number | undefined;
+  /** In ascending order. */
+  readonly shards: readonly number[];
+  /** The offset from which its next move must start. None of its shards is behind that. */
+  readonly offset: number;
+  /** When it was taken, or last moved. */
+  readonly movedMs: number;
+  /** Set once somebody else has moved one of its shards. */
+  readonly isMoved?: true | undefined;
+  /** Set if the consumer didn't take its part of the free shards in time, so that others get it. */
+  readonly isLate?: true | undefined;
 }
 
 /** What the state machine remembers about a producer (state-machine/producers.ts). */
@@ -343,6 +366,12 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
       [row.name, row.holder, row.commit?.note ?? ""].every(isText) &&
       Number.isInteger(row.commit?.offset ?? 0) &&
       isCount(row.usedMs ?? 0) &&
+      (row.shardOffsets ?? []).every(isCount) &&
+      (row.shares ?? []).every(
+        ({ consumer, holder, epoch, offset, movedMs, leaseMs = 0, shards }) =>
+          [consumer, holder].every(isText) &&
+          [epoch, offset, movedMs, leaseMs, ...shards].every(isCount),
+      ) &&
       [row.cursor, row.log, row.offset, row.epoch, row.movedMs, row.leaseMs ?? 0].every(isCount),
   },
   queues: {

@@ -2,9 +2,16 @@
  * Converts cursors and cursor changes to and from their gRPC messages, for clients and nodes. In
  * the messages, 0 means "no epoch", because the epoch of a claim is at least 1.
  */
+import { shareActions } from "../../common/api/cursors/shares.js";
+import type { Share, ShareRequest } from "../../common/api/cursors/shares.js";
 import type { CursorDescription, CursorRequest } from "../../common/api/log-description.js";
 import { ProglogError } from "../../common/errors.js";
-import type { ChangeCursorRequest, Cursor } from "../../gen/log/v1/log.js";
+import type {
+  ChangeCursorRequest,
+  Cursor,
+  ShareCursorRequest,
+  ShareCursorResponse,
+} from "../../gen/log/v1/log.js";
 import { offsetFrom } from "../records.js";
 
 export function cursorToWire(cursor: CursorDescription): Cursor {
@@ -20,13 +27,16 @@ export function cursorToWire(cursor: CursorDescription): Cursor {
     lag: BigInt(cursor.lag),
     deleted: cursor.deleted === undefined ? undefined : BigInt(cursor.deleted),
     holder: cursor.holder ?? "",
+    consumers: (cursor.consumers ?? []).map((one) => ({ ...one, lag: BigInt(one.lag) })),
+    lagMs: cursor.lagMs === undefined ? undefined : BigInt(cursor.lagMs),
   };
 }
 
 /** @throws ProglogError */
 export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
   if (wire === undefined) throw new ProglogError("internal", "The answer has no cursor.");
-  const { log, name, id, epoch, movedAt, deleted, group } = wire;
+  const { log, name, id, epoch, movedAt, deleted, group, lagMs } = wire;
+  const consumers = wire.consumers.map((one) => ({ ...one, lag: offsetFrom(one.lag, "lag") }));
   return {
     log,
     name,
@@ -36,7 +46,9 @@ export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
     offset: offsetFrom(wire.offset, "offset"),
     lag: offsetFrom(wire.lag, "lag"),
     ...(deleted !== undefined && { deleted: offsetFrom(deleted, "deleted") }),
+    ...(lagMs !== undefined && { lagMs: offsetFrom(lagMs, "lagMs") }),
     holder: wire.holder === "" ? null : wire.holder,
+    ...(consumers.length > 0 && { consumers }),
     ...(group !== undefined && { group }),
   };
 }
@@ -87,4 +99,25 @@ export function cursorChangeFromWire(wire: ChangeCursorRequest): CursorRequest {
     case undefined:
       throw new ProglogError("invalid-request", "The request doesn't say what to change.");
   }
+}
+
+/** @throws ProglogError `invalid-request` */
+export function shareRequestFromWire(wire: ShareCursorRequest): ShareRequest {
+  const action = shareActions.find((known) => known === wire.action);
+  if (action !== undefined) return { ...wire, action };
+  throw new ProglogError("invalid-request", 'action must be "take", "renew" or "leave".');
+}
+
+export function shareToWire({ offset, lag, shards, offsets, ...rest }: Share): ShareCursorResponse {
+  const numbers = { offset: BigInt(offset), lag: BigInt(lag), offsets: offsets.map(BigInt) };
+  return { ...rest, ...numbers, shards: [...shards] };
+}
+
+export function shareFromWire({ offset, lag, offsets, ...rest }: ShareCursorResponse): Share {
+  return {
+    ...rest,
+    offset: offsetFrom(offset, "offset"),
+    lag: offsetFrom(lag, "lag"),
+    offsets: offsets.map((one) => offsetFrom(one, "offsets")),
+  };
 }

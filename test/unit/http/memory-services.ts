@@ -145,5 +145,6 @@ function memoryCursors(node: MemoryNode): CursorsService {
     return find(request.log, request.name);
   };
   const listAll = async () => ({ cursors: await list("default"), next: null });
-  return { find, list, listAll, change };
+  const share = async () => Promise.reject(cursorError({ row: undefined, fault: "unknown" }));
+  return { find, list, listAll, change, share };
 }

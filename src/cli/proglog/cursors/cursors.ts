@@ -8,13 +8,17 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../../common/usage-error.js";
 import type { CursorDescription } from "../../../common/api/log-description.js";
+import { present } from "../../../common/assert.js";
+import { formatDuration } from "../../../common/text/duration.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { ProglogCommand, RunCommand } from "../command.js";
+import type { ProglogCommand, RunCommand, Session } from "../command.js";
 import { noneIfForbidden } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { isOn, logAdvice, logFlag } from "../flags.js";
 import { notePartition } from "../kafka/partition-notes.js";
 import { escapeLine } from "../queues/lines.js";
+import { logsWithHoles } from "../records/partitions.js";
+import { boundForms, isCountFromEnd, parseBound, pastHoles } from "../records/ranges.js";
 import { tableLines } from "../table.js";
 
 type Action =
@@ -22,7 +26,8 @@ type Action =
   | {
       readonly type: "set";
       readonly name: string;
-      readonly offset: number;
+      /** The position, as it was typed. */
+      readonly to: string;
       readonly reset: boolean;
     }
   | { readonly type: "delete"; readonly name: string };
@@ -37,7 +42,9 @@ export const cursorsCommand: ProglogCommand = {
     ["proglog cursors --log orders", "each consumer's position"],
     ["proglog cursors --all", "the cursors of all logs"],
     ["proglog cursors set billing 120", "create a cursor, or move it forward"],
-    ["proglog cursors set billing 0 --reset", "replay from the start"],
+    ["proglog cursors set billing earliest --reset", "replay from the start"],
+    ["proglog cursors set billing -1h --reset", "replay the last hour"],
+    ["proglog cursors set billing latest", "skip to the end"],
     ["proglog cursors delete billing", "delete it"],
   ],
   actions: ["list", "set", "delete"],
@@ -45,7 +52,7 @@ export const cursorsCommand: ProglogCommand = {
     yargs
       .positional("action", { type: "string", describe: "list, set or delete" })
       .positional("name", { type: "string", describe: "Name of the cursor" })
-      .positional("offset", { type: "string", describe: "The next record to read" })
+      .positional("offset", { type: "string", describe: `The next record to read: ${boundForms}` })
       .option("log", logFlag)
       .option("all", { boolean: true, describe: "List the cursors of all logs" })
       .option("reset", { boolean: true, describe: "Allow moving the cursor backwards" })
@@ -84,9 +91,9 @@ function actionOf(split: SplitArguments): Action {
     if (offset === undefined) return { type, name };
     throw new UsageError("cursors delete takes no offset.");
   }
-  const value = /^\d{1,16}$/.test(String(offset)) ? Number(offset) : NaN;
-  if (Number.isSafeInteger(value)) return { type, name, offset: value, reset };
-  throw new UsageError("cursors set needs the offset of the next record to read.");
+  if (typeof offset === "string" && parseBound(offset, 0) !== undefined)
+    return { type, name, to: offset, reset };
+  throw new UsageError(`cursors set needs the next record to read: ${boundForms}.`);
 }
 
 function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
@@ -96,25 +103,15 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     const log = client.log(logName);
     if (action.type === "list") {
       const cursors = await (action.isAll ? client.allCursors(limits) : log.cursors(limits));
-      const lines = isJsonPrinted ? [JSON.stringify(cursors)] : cursorLines(cursors, action.isAll);
+      const lines = isJsonPrinted
+        ? [JSON.stringify(cursors)]
+        : [...cursorLines(cursors, action.isAll), ...consumerLines(cursors, action.isAll)];
       for (const line of lines) await output.line(escapeLine(line));
       if (action.isAll && !isJsonPrinted && cursors.some(({ group }) => group !== undefined)) {
         context.complain(`A Kafka group has a cursor in each partition. ${groupsAdvice}`);
       }
     } else if (action.type === "set") {
-      const { name, offset, reset } = action;
-      const all = await log.cursors(limits).catch(noneIfForbidden);
-      const before = all?.find((known) => known.name === name);
-      const cursor = await log.setCursor(name, offset, { ...limits, reset });
-      const isNew = all !== undefined && before === undefined;
-      const text = `${isNew ? `created ${name}, which` : name} is at offset ${cursor.offset}`;
-      const json = JSON.stringify(isNew ? { ...cursor, created: true } : cursor);
-      await output.line(isJsonPrinted ? json : text);
-      if (cursor.offset > offset) {
-        context.complain(`Nothing changed: add --reset to move ${name} backwards.`);
-      } else if (!reset && before?.offset === offset) {
-        context.complain(`Nothing changed: ${name} was already there.`);
-      }
+      await set(action, session, isJsonPrinted);
     } else {
       await log.deleteCursor(action.name, limits);
       if (!isJsonPrinted) await output.line(`deleted ${action.name}`);
@@ -124,16 +121,70 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
   };
 }
 
+async function set(
+  { name, to: typed, reset }: Action & { readonly type: "set" },
+  session: Session,
+  isJsonPrinted: boolean,
+): Promise<void> {
+  const { client, logName, clock, timeoutMs, stopping: signal, output, context } = session;
+  const limits = { timeoutMs, signal };
+  const log = client.log(logName);
+  const bound = present(parseBound(typed, clock.wallNow()), "the position was checked");
+  const hasHoles = isCountFromEnd(bound) && (await logsWithHoles(logName, session)).has(logName);
+  const to = await pastHoles({ log, hasHoles }, bound, limits);
+  const all = await log.cursors(limits).catch(noneIfForbidden);
+  const before = all?.find((known) => known.name === name);
+  const cursor = await log.setCursor(name, to, { ...limits, reset });
+  const isNew = all !== undefined && before === undefined;
+  const text = `${isNew ? `created ${name}, which` : name} is at offset ${cursor.offset}`;
+  const json = JSON.stringify(isNew ? { ...cursor, created: true } : cursor);
+  await output.line(isJsonPrinted ? json : text);
+  if (reset || isNew) return;
+  const isOffset = typeof bound === "number" && bound >= 0;
+  const hasStayed = before?.offset === cursor.offset;
+  if (isOffset ? cursor.offset > bound : hasStayed && bound !== "latest") {
+    context.complain(`Nothing changed: add --reset to move ${name} backwards.`);
+  } else if (hasStayed) {
+    context.complain(`Nothing changed: ${name} was already there.`);
+  } else if (!isOffset && cursor.consumers === undefined) {
+    context.complain("If its consumer is running, restart it. Only shared consumers skip ahead.");
+  }
+}
+
 function cursorLines(cursors: readonly CursorDescription[], hasLogs: boolean): string[] {
-  const hasDeleted = cursors.some(({ deleted }) => deleted !== undefined);
-  const ifDeleted = (cell: string): string[] => (hasDeleted ? [cell] : []);
-  const hasGroups = cursors.some(({ group }) => group !== undefined);
-  const ifGroups = (cell: string): string[] => (hasGroups ? [cell] : []);
-  const rows = cursors.map(({ log, name, offset, lag, deleted = 0, holder, movedAt, group }) => [
-    ...[log, name, String(offset), String(lag), ...ifDeleted(String(deleted))],
-    ...[holder ?? "-", movedAt, ...ifGroups(group ?? "-")],
-  ]);
+  const ifAny = (field: keyof CursorDescription): ((cell: string) => string[]) => {
+    const isShown = cursors.some((cursor) => cursor[field] !== undefined);
+    return (cell) => (isShown ? [cell] : []);
+  };
+  const ifDeleted = ifAny("deleted");
+  const ifGroups = ifAny("group");
+  const ifBehind = ifAny("lagMs");
+  const rows = cursors.map((cursor) => {
+    const { log, name, offset, lag, lagMs, deleted = 0, holder, movedAt, group } = cursor;
+    return [
+      ...[log, name, String(offset), String(lag), ...ifDeleted(String(deleted))],
+      ...[holder ?? (cursor.consumers ? "(shared)" : "-"), movedAt, ...ifGroups(group ?? "-")],
+      ...ifBehind(lagMs === undefined ? "-" : ageText(lagMs)),
+    ];
+  });
   const titles = ["LOG", "NAME", "OFFSET", "LAG", ...ifDeleted("DELETED"), "HOLDER", "MOVED"];
-  const table = [[...titles, ...ifGroups("GROUP")], ...rows];
+  const table = [[...titles, ...ifGroups("GROUP"), ...ifBehind("BEHIND")], ...rows];
   return tableLines(table.map((row) => row.slice(hasLogs ? 0 : 1)));
+}
+
+/** Such as `45s`, `12m` or `3h`. Each unit is used for at least two of it. */
+function ageText(ms: number): string {
+  const unitMs = [86_400_000, 3_600_000, 60_000].find((unit) => ms >= 2 * unit) ?? 1000;
+  return formatDuration(Math.max(1, Math.round(ms / unitMs)) * unitMs);
+}
+
+/** A second table, with the consumers of shared cursors. */
+function consumerLines(cursors: readonly CursorDescription[], hasLogs: boolean): string[] {
+  const rows = cursors.flatMap(({ log, name, consumers = [] }) =>
+    consumers.map(({ holder, shardCount, lag }) => [log, name, holder, `${shardCount}`, `${lag}`]),
+  );
+  const table = [["LOG", "CURSOR", "CONSUMER", "SHARDS", "LAG"], ...rows];
+  return rows.length === 0
+    ? []
+    : ["", ...tableLines(table.map((row) => row.slice(hasLogs ? 0 : 1)))];
 }

@@ -5,6 +5,9 @@
  * Invariant: a record is committed only after its write has succeeded.
  */
 import type { CursorRecord } from "../../../client/core/cursors/cursor-record.js";
+import { isTransient } from "../../../client/core/queues/worker-calls.js";
+import { sleep } from "../../../common/clock.js";
+import type { Clock } from "../../../common/clock.js";
 import type { Output } from "../output.js";
 
 /** A consumer checks its claim only between batches. */
@@ -15,13 +18,18 @@ export const cursorBatchMax = 256;
  * record, which is written alone, can arrive in part.
  */
 const writeBytesMax = 4096;
+const retryMs = 200;
 
 export class CursorOutput {
   readonly #output: Output;
   readonly #bytesOf: (record: CursorRecord) => Buffer;
+  readonly #retryClock: Clock | undefined;
   #committed: Promise<void> = Promise.resolve();
+  #last: CursorRecord | undefined;
 
-  constructor(output: Output, bytesOf: (record: CursorRecord) => Buffer) {
+  /** @param retryClock If given, the last commit is repeated until it succeeds, or `print` aborts. */
+  constructor(output: Output, bytesOf: (record: CursorRecord) => Buffer, retryClock?: Clock) {
+    this.#retryClock = retryClock;
     this.#output = output;
     this.#bytesOf = bytesOf;
   }
@@ -38,8 +46,23 @@ export class CursorOutput {
       await this.#output.put(bytes);
       await this.#output.flush();
       this.#output.gone.throwIfAborted();
-      this.#committed = last.commit();
+      this.#committed = this.#commit(last, signal);
       this.#committed.catch(() => undefined);
+    }
+  }
+
+  /** On a quiet log, no later commit would make up for one that has failed in an outage. */
+  async #commit(record: CursorRecord, signal: AbortSignal): Promise<void> {
+    this.#last = record;
+    for (const clock = this.#retryClock; ;) {
+      try {
+        await record.commit();
+        return;
+      } catch (error) {
+        if (clock === undefined || !isTransient(error) || signal.aborted || this.#last !== record)
+          throw error;
+        await sleep(clock, retryMs);
+      }
     }
   }
 

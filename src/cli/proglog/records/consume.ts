@@ -11,7 +11,7 @@
  *
  * With `--exclusive`, the command holds the cursor while it runs. It waits for the cursor without a
  * time limit, and fails if it loses the cursor to another reader. It releases the cursor when it
- * ends, even after an error.
+ * ends, even after an error. With `--shared`, it prints its part of the keys.
  */
 import type { Argv } from "yargs";
 
@@ -63,6 +63,8 @@ const conflicts = [
   ["topic", "log"],
   ["topic", "cursor"],
   ["to", "follow"],
+  ["shared", "exclusive"],
+  ["shared", "limit"],
 ] as const;
 
 interface ConsumePlan {
@@ -74,6 +76,8 @@ interface ConsumePlan {
   readonly cursor: string | undefined;
   /** True: wait until no other reader has the cursor, and claim it. */
   readonly exclusive: boolean;
+  /** True: divide the keys with the cursor's other consumers. */
+  readonly shared: boolean;
   /** Which records to print; undefined for all. */
   readonly search: (KeyOptions & SearchOptions) | undefined;
   readonly limit: number;
@@ -96,6 +100,7 @@ export const consumeCommand: ProglogCommand = {
     ["proglog consume --contains ada --from -1h", "search the last hour"],
     ["proglog consume --topic orders --json", "all partitions of a topic"],
     ["proglog consume --cursor audit --exclusive -f", "one consumer at a time"],
+    ["proglog consume --cursor trips --shared -f", "one of a consumer group"],
   ],
   addFlags: (yargs: Argv) =>
     yargs
@@ -114,6 +119,10 @@ export const consumeCommand: ProglogCommand = {
       .option("exclusive", {
         boolean: true,
         describe: "Wait until no other consumer holds the cursor, and claim it",
+      })
+      .option("shared", {
+        boolean: true,
+        describe: "Divide the keys with the cursor's other consumers, as a consumer group",
       })
       .option("key", { ...textFlag, describe: "Only records with this key" })
       .option("key-prefix", {
@@ -156,6 +165,9 @@ function planOf(split: SplitArguments): ConsumePlan {
   }
   const exclusive = isOn(split, "exclusive");
   if (exclusive && cursor === undefined) throw new UsageError("--exclusive needs --cursor.");
+  const shared = isOn(split, "shared");
+  if (shared && (cursor === undefined || !isOn(split, "follow")))
+    throw new UsageError("--shared needs --cursor and --follow.");
   const max = Number.MAX_SAFE_INTEGER;
   return {
     topic,
@@ -163,6 +175,7 @@ function planOf(split: SplitArguments): ConsumePlan {
     to: boundsOf(split, "to"),
     cursor,
     exclusive,
+    shared,
     search: searchOf(split),
     limit: integerOf(split, "limit", { min: 1, max }) ?? Infinity,
     follow: isOn(split, "follow"),
@@ -199,7 +212,11 @@ class Consumption {
     this.#session = session;
     this.#stallTimeout = new StallTimeout(clock, timeoutMs);
     this.#progress = new Progress(context, () => this.#progressText());
-    this.#cursorOutput = new CursorOutput(output, (record) => bytesOf(record, plan.form));
+    this.#cursorOutput = new CursorOutput(
+      output,
+      (record) => bytesOf(record, plan.form),
+      plan.follow ? clock : undefined,
+    );
     this.#signal = AbortSignal.any([stopping, output.gone, this.#stallTimeout.over]);
   }
 
@@ -254,7 +271,7 @@ class Consumption {
   }
 
   async #printFromCursor(cursor: string): Promise<void> {
-    const { follow, exclusive, limit } = this.#plan;
+    const { follow, exclusive, shared, limit } = this.#plan;
     // With `exclusive`, the wait for the cursor must not count towards the timeout. So only the
     // client's own timeout applies, which starts after that wait.
     if (!follow && !exclusive) this.#stallTimeout.start();
@@ -264,6 +281,7 @@ class Consumption {
       ...this.#filterFor(range),
       cursor,
       exclusive,
+      shared,
       follow,
       to: this.#endOf(range),
     };
@@ -448,7 +466,7 @@ async function rangesOf(
  *   because a mistyped name would otherwise read the log from its start without a word.
  */
 async function lookAtCursor(
-  { cursor, exclusive }: ConsumePlan,
+  { cursor, exclusive, shared }: ConsumePlan,
   { client, logName, timeoutMs, context }: Session,
   signal: AbortSignal,
 ): Promise<() => void> {
@@ -457,9 +475,9 @@ async function lookAtCursor(
   // The consumer has its own timeout, and reports the error if it lasts.
   const cursors = await (exclusive ? listing : listing.catch(() => undefined));
   const known = cursors?.find(({ name }) => name === cursor);
-  if (exclusive && typeof known?.holder === "string") {
-    context.complain(`Waiting until ${known.holder} releases the cursor ${cursor}.`);
-  }
+  const holder = known?.holder ?? (exclusive && known?.consumers ? "a consumer group" : undefined);
+  if ((exclusive || shared) && holder !== undefined)
+    context.complain(`Waiting until ${holder} releases the cursor ${cursor}.`);
   let isNew = cursors !== undefined && known === undefined;
   return () => {
     if (isNew) context.complain(`The cursor ${cursor} was created at the start of the log.`);

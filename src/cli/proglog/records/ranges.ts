@@ -62,7 +62,8 @@ export function checkOrder(from: From | undefined, to: From | undefined): void {
   throw new UsageError("--to is earlier than --from, so no record is between them.");
 }
 
-function parseBound(text: string, nowMs: number): From | undefined {
+/** Returns undefined unless the text has one of `boundForms`. */
+export function parseBound(text: string, nowMs: number): From | undefined {
   if (text === "earliest" || text === "latest") return text;
   const value = /^-?\d{1,16}$/.test(text) ? Number(text) : NaN;
   // `-0` stands for the last 0 records, so start at the end.
@@ -78,7 +79,11 @@ export function isCountFromEnd(bound: From | undefined): bound is number {
 }
 
 /** For the client, `-N` counts offsets. In a log with holes, this finds the last N records. */
-export async function pastHoles(range: Range, bound: From, limits: ReadOptions): Promise<From> {
+export async function pastHoles(
+  range: Pick<Range, "log" | "hasHoles">,
+  bound: From,
+  limits: ReadOptions,
+): Promise<From> {
   const { log, hasHoles = false } = range;
   if (!hasHoles || !isCountFromEnd(bound)) return bound;
   const end = await log.endOffset(limits);

@@ -150,6 +150,10 @@ export class CursorMoves {
     for (const failed of this.#failed.keys()) if (failed <= offset) this.#failed.delete(failed);
   }
 
+  hasReached(offset: number): boolean {
+    return this.#confirmed >= offset;
+  }
+
   /** Records a range that the filter has left out. */
   leaveOut(gap: OffsetRange): void {
     if (gap.from < gap.to) this.#gap = gap;

@@ -13,6 +13,7 @@ import { deltaOf } from "../../../common/api/gapped-batch.js";
 import { isStub } from "../../../common/api/cleaning/removal.js";
 import { decodeFrom, nextRecordPosition } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
+import type { Range } from "../../core/log-base.js";
 
 /** Values smaller than this stay in the shared buffer. Node.js uses the same limit for its pool. */
 const ownBytesMin = Buffer.poolSize >>> 1;
@@ -22,13 +23,13 @@ const ownBytesMin = Buffer.poolSize >>> 1;
  * transferring another. Leaves out stubs. Ends early if the signal aborts.
  *
  * @param make Turns a record into what the program gets.
- * @param onStub Called for each stub.
+ * @param onLeftOut Called for each stub, and for each record that `wants` refuses.
  */
 export function* ownRecords<T>(
   batch: RecordBatch,
   make: (record: LogRecord) => T,
-  signal: AbortSignal,
-  onStub: () => void,
+  { signal, wants }: Pick<Range, "signal" | "wants">,
+  onLeftOut: () => void,
 ): Generator<T, void, undefined> {
   const isShared = batch.count > 1;
   if (isShared) markAsUntransferable(batch.records.buffer);
@@ -36,7 +37,7 @@ export function* ownRecords<T>(
   for (let ordinal = 0; ordinal < batch.count && !signal.aborted; ordinal += 1) {
     const record = decodeFrom(batch, deltaOf(batch, ordinal), at);
     const isOwn = isShared && record.value.length >= ownBytesMin;
-    if (isStub(record)) onStub();
+    if (isStub(record) || wants?.(record) === false) onLeftOut();
     else yield make(isOwn ? { ...record, value: Buffer.from(record.value) } : record);
     at = nextRecordPosition(batch.records, at);
   }

@@ -227,15 +227,15 @@ test("a renewal whose answer takes as long as a claim lasts is made again", asyn
   await clock.advance(5000);
   await end("no-leader");
   await clock.advance(25_000);
-  expect(loop.isHeld).toBe(false);
-  const held = watch(loop.hold(signal, Infinity));
+  expect(loop.lease?.isHeld).toBe(false);
+  const held = watch(loop.lease!.hold({ signal, deadlineMs: Infinity }));
   await clock.advance(30_000);
   // The regular renewal, and then that of `hold`.
   await end();
   await end();
   expect(held.isDone).toBe(false);
   await end();
-  expect([held.isDone, loop.isHeld]).toEqual([true, true]);
+  expect([held.isDone, loop.lease?.isHeld]).toEqual([true, true]);
 });
 
 test.each(["permission-denied", "no-leader"] as const)(

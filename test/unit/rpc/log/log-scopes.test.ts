@@ -66,6 +66,10 @@ async function start() {
     list: async (log) => serve(`list cursors in ${log}`, [cursorIn(log)]),
     listAll: async () => serve("list all cursors", { cursors: [], next: null }),
     change: async ({ log }) => serve(`change cursor in ${log}`, cursorIn(log)),
+    share: async ({ log }) => {
+      const none = { shards: [], offsets: [], isOutdated: false, isMoved: false };
+      return serve(`share cursor in ${log}`, { id: 1, epoch: 0, offset: 0, lag: 0, ...none });
+    },
   };
   const logNameOf = (log: number): string | undefined => names[log];
   const { address, log } = await startLoopback({ access, logs, cursors, logNameOf });

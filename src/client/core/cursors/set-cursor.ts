@@ -1,0 +1,44 @@
+/** Moves a cursor to an offset, a time, the start or the end, for `setCursor`. */
+import type { CursorDescription } from "../../../common/api/log-description.js";
+import { ProglogError } from "../../../common/errors.js";
+import { beforeChange, hasCode, invalid } from "../errors.js";
+import type { LogLookup } from "../log-lookup.js";
+import type { From } from "../options/read-options.js";
+import type { Deadline } from "../retries.js";
+
+interface CursorTarget {
+  readonly name: string;
+  readonly to: From;
+  readonly reset: unknown;
+  /** Finds the offset at which a consumer with this `from` would start. */
+  readonly offsetOf: (from: From) => Promise<number>;
+}
+
+/** @throws ProglogError */
+export async function setCursor(
+  log: LogLookup,
+  { name, to, reset = false, offsetOf }: CursorTarget,
+  limits: Deadline,
+): Promise<CursorDescription> {
+  // Over gRPC, the text "false" would count as true.
+  if (typeof reset !== "boolean") throw invalid("Option reset must be true or false.");
+  if (to instanceof Date && to.getTime() > log.calls.parts.clock.wallNow()) {
+    const what = `A cursor can't be moved to ${to.toISOString()}, which is in the future.`;
+    throw invalid(`${what} To skip all records, use "latest".`);
+  }
+  const place = await beforeChange(log.place(limits));
+  // This finds a node that answers, because a change without an answer can't be repeated. It also
+  // checks the id for nodes of release 0.2.0, which don't.
+  const startOffset = await beforeChange(log.startOffset(limits));
+  const isOffset = typeof to === "number" && to >= 0;
+  const found = isOffset ? to : to === "earliest" ? 0 : await beforeChange(offsetOf(to));
+  // Offset 0 stands for the oldest record, and stays there while retention deletes records.
+  const offset = isOffset || to === "latest" || found > startOffset ? found : 0;
+  const put = { type: "put", ...place, name, offset, reset } as const;
+  return log.calls.ask("changeCursor", put, limits).catch((cause: unknown) => {
+    if (!hasCode(cause, "cursor-taken")) throw cause;
+    const { fields, outcome } = cause;
+    const detail = `${String(fields["holder"])} holds the cursor. Stop that consumer first.`;
+    throw new ProglogError("cursor-taken", detail, { fields, outcome, cause });
+  });
+}

@@ -1,0 +1,157 @@
+/**
+ * Ends the claims and shares of consumers that have gone silent.
+ *
+ * The leader notes when it last heard from each consumer, but only in memory. To end a lease, it
+ * appends an entry. A new leader restarts each lease, so a change of leader alone never ends one.
+ */
+import { claimLeaseMs } from "../../common/api/log-description.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Replica } from "../../replica/replica.js";
+import { shortShares } from "../../state-machine/cursors/shares.js";
+import type { CursorChange } from "../../state-machine/cursors/table.js";
+import type { CursorRow } from "../../storage/checkpoint/rows.js";
+
+/** How often a leader checks for expired leases. */
+const checkIntervalMs = 1000;
+/** What a new leader adds to a short lease, because the holder has to find the leader first. */
+const findLeaderMs = 5000;
+
+/** An exclusive claim, or a share. */
+export interface Lease {
+  readonly cursor: number;
+  readonly epoch: number;
+  readonly leaseMs?: number | undefined;
+  /** Only for a share. */
+  readonly consumer?: string;
+}
+
+interface LeasesParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  /** How long a lease lasts without a renewal, unless it has a `leaseMs`; default 30 seconds. */
+  readonly claimMs?: number | undefined;
+}
+
+export class Leases {
+  readonly #replica: Replica;
+  readonly #clock: Clock;
+  readonly #defaultMs: number;
+  /** When each lease ends, by `keyOf`. Only the leader fills this map. */
+  readonly #deadlines = new Map<string, number>();
+  /** The shares that left free shards waiting at the previous check, by `keyOf`. */
+  #short = new Set<string>();
+  #shortCheckedMs = -Infinity;
+  #leadsSinceMs: number | undefined;
+  #timer: Timer | undefined;
+  /** Stops checking for expired leases. */
+  readonly close: () => void;
+
+  constructor({ replica, clock, claimMs = claimLeaseMs.maximum }: LeasesParts) {
+    this.#replica = replica;
+    this.#clock = clock;
+    this.#defaultMs = claimMs;
+    this.close = replica.whileLeading((_, signal) => this.#lead(signal));
+  }
+
+  /** Starts or renews a lease. */
+  extend(lease: Lease, leaseMs = lease.leaseMs ?? this.#defaultMs): void {
+    this.#deadlines.set(keyOf(lease), this.#clock.now() + leaseMs);
+    this.watch();
+  }
+
+  /** True if the consumer has lost its lease, even if the entry that says so isn't applied yet. */
+  isExpired(lease: Lease): boolean {
+    return this.#leftMs(lease) < 0;
+  }
+
+  /** True if this leader has proposed the end of the lease. */
+  isEnding(lease: Lease): boolean {
+    return this.#deadlines.get(keyOf(lease)) === -Infinity;
+  }
+
+  /** Never rejects. If the entry is lost in a change of leader, the next leader ends the lease. */
+  async end(lease: Lease): Promise<void> {
+    const { cursor, epoch, consumer } = lease;
+    this.#deadlines.set(keyOf(lease), -Infinity);
+    await this.#propose(
+      consumer === undefined
+        ? { type: "release", cursor, epoch }
+        : { type: "leave", cursor, epoch, consumer },
+    );
+  }
+
+  /** While this node leads, watches the leases, if there are any. */
+  watch(): void {
+    if (this.#leadsSinceMs === undefined || this.#timer !== undefined) return;
+    const leftMs = this.#all().map((lease) => this.#leftMs(lease) + 1);
+    if (leftMs.length === 0) return;
+    // No lease is shorter than `checkIntervalMs`, so a later one can't end before the next check.
+    const nextMs = leftMs.reduce((min, ms) => (ms >= 1 && ms < min ? ms : min), checkIntervalMs);
+    this.#timer = this.#clock.setTimer(nextMs, () => {
+      this.#timer = undefined;
+      this.#endExpired();
+      this.#passOverLate();
+      this.watch();
+    });
+  }
+
+  #lead(signal: AbortSignal): void {
+    this.#deadlines.clear();
+    this.#short.clear();
+    this.#leadsSinceMs = this.#clock.now();
+    signal.addEventListener("abort", () => {
+      this.#timer?.cancel();
+      this.#timer = undefined;
+      this.#leadsSinceMs = undefined;
+    });
+    this.watch();
+  }
+
+  #all(): Lease[] {
+    const leasesOf = (row: CursorRow): Lease[] =>
+      row.shares?.map((share) => ({ ...share, cursor: row.cursor })) ?? [row];
+    return this.#replica.state.cursors.rows("held").flatMap(leasesOf);
+  }
+
+  #endExpired(): void {
+    const all = this.#all();
+    const keys = new Set(all.map(keyOf));
+    for (const key of this.#deadlines.keys()) if (!keys.has(key)) this.#deadlines.delete(key);
+    for (const lease of all) if (this.isExpired(lease)) void this.end(lease);
+  }
+
+  /** Free shards must not wait for a consumer that hangs or has crashed, while others could read. */
+  #passOverLate(): void {
+    const nowMs = this.#clock.now();
+    if (nowMs - this.#shortCheckedMs < checkIntervalMs) return;
+    this.#shortCheckedMs = nowMs;
+    const short = this.#replica.state.cursors
+      .rows("held")
+      .flatMap((row) => shortShares(row).map((share) => ({ ...share, cursor: row.cursor })));
+    for (const { cursor, epoch, consumer } of short.filter((one) => this.#short.has(keyOf(one))))
+      void this.#propose({ type: "late", cursor, epoch, consumer });
+    this.#short = new Set(short.map(keyOf));
+  }
+
+  async #propose(change: CursorChange): Promise<void> {
+    await this.#replica.change("cursors", change).catch(() => undefined);
+  }
+
+  #leftMs(lease: Lease): number {
+    const nowMs = this.#clock.now();
+    const firstMs = Math.min((lease.leaseMs ?? Infinity) + findLeaderMs, this.#defaultMs);
+    return (this.#deadlines.get(keyOf(lease)) ?? (this.#leadsSinceMs ?? nowMs) + firstMs) - nowMs;
+  }
+}
+
+function keyOf({ cursor, epoch }: Lease): string {
+  return `${cursor}/${epoch}`;
+}
+
+/** @throws ProglogError `invalid-request` */
+export function checkLeaseMs(leaseMs: number | undefined): void {
+  const { minimum, maximum } = claimLeaseMs;
+  if (leaseMs === undefined || (leaseMs >= minimum && leaseMs <= maximum)) return;
+  throw new ProglogError("invalid-request", `leaseMs must be from ${minimum} to ${maximum}.`);
+}

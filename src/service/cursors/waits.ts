@@ -1,0 +1,39 @@
+/** Lets the leader hold a request until a cursor has changed. */
+import type { Clock } from "../../common/clock.js";
+import type { Replica } from "../../replica/replica.js";
+import { noLeaderError } from "../leader.js";
+import { waitForCall } from "../waiting.js";
+
+const waitMsMax = 300_000;
+
+/**
+ * Waits until a condition holds, for at most `waitMs`.
+ *
+ * @param isDone Called after every applied entry, so it must be cheap.
+ * @returns False after the timeout.
+ * @throws ProglogError `no-leader` if this node stops leading; the signal's reason.
+ */
+export async function waitAsLeader(
+  { replica, clock }: { readonly replica: Replica; readonly clock: Clock },
+  isDone: () => boolean,
+  { waitMs = 0, signal }: { waitMs?: number | undefined; signal: AbortSignal | undefined },
+): Promise<boolean> {
+  const subscribe = (listener: () => void): (() => void) => {
+    const ends = [
+      replica.onApplied(() => {
+        if (isDone()) listener();
+      }),
+      replica.onChange(() => {
+        if (!replica.isLeader) listener();
+      }),
+    ];
+    return () => {
+      for (const end of ends) end();
+    };
+  };
+  const timeoutMs = Math.min(waitMs, waitMsMax);
+  if (timeoutMs > 0 && !isDone()) await waitForCall(clock, subscribe, { timeoutMs, signal });
+  signal?.throwIfAborted();
+  if (!replica.isLeader) throw noLeaderError(replica);
+  return isDone();
+}
