@@ -47,7 +47,7 @@ export type NodeOptions = Omit<AllOptions, Later> & Partial<Pick<AllOptions, Lat
 export type { RunningNode } from "./agent/running-node.js";
 export { Client };
 export type { ClientStatus } from "./client/client.js";
-export type { SetCursorOptions } from "./client/core/log-base.js";
+export type { ListCursorsOptions, SetCursorOptions } from "./client/core/log-base.js";
 export type { Compaction, Erasure } from "./common/api/cleaning/removal.js";
 export type { AcceptDamageOptions } from "./client/core/damage.js";
 export type { DamageReport, LostRange } from "./common/api/damage.js";
@@ -114,7 +114,6 @@ export type {
   Finding,
   MemberStatus,
 } from "./client/grpc/cluster-admin.js";
-export type { CursorConsumer } from "./common/api/cursors/shares.js";
 export type { CursorRecord } from "./client/core/cursors/cursor-record.js";
 export type {
   KeyHistoryOptions,
@@ -158,6 +157,7 @@ export { UsageError };
 export { ProglogError, errorTable };
 export type { ErrorCode, ErrorFields, LeaderHint, Outcome } from "./common/errors.js";
 export type {
+  CursorConsumer,
   CursorDescription,
   LogDescription,
   LogSettings,
@@ -219,7 +219,7 @@ class NodeWithClient implements EmbeddedNode {
     if (this.#isClosed) throw new ProglogError("unavailable", "The node is closed.");
     this.#client ??= new Client({ servers: [this.rpcAddr], ...this.#secrets });
     // Otherwise, the restarted program would wait for its own claims to expire.
-    partsOf(this.#client).calls.releases ??= new Set();
+    partsOf(this.#client).calls.releasesAll = true;
     return this.#client;
   }
 

@@ -16,6 +16,7 @@ import { measureExports } from "./exports/measure-exports.js";
 import { describeMachine, machineLine } from "./machine/machine.js";
 import { readOptions } from "./options.js";
 import type { BenchOptions } from "./options.js";
+import { measureGroups } from "./groups/measure-groups.js";
 import { measureOverload } from "./overload/measure-overload.js";
 import { withPeer } from "./peers/peers.js";
 import { versionOf } from "./peers/server.js";
@@ -97,6 +98,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   if (options.set === "tenants") return measureTenants(options, say);
   if (options.set === "exports") return measureExports(options, say);
   if (options.set === "overload") return measureOverload(options, say);
+  if (options.set === "groups") return measureGroups(options, say);
   if (options.isPaired) return compareClients(options, say);
   if (options.isCloud) return measureCloud(options, say);
   if (options.isGrowth) return tryGrowth(options, say);

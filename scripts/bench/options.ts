@@ -19,6 +19,7 @@ const help = `npm run bench -- [options]
   --set tenants    instead, measure a small tenant's wait behind a backlog, and fail at a miss
   --set exports    instead, measure an NDJSON export and pages, beside a bare server
   --set overload   instead, measure the calls that succeed at 2 and 5 times the capacity
+  --set groups     instead, measure a consumer group's rate and a rolling deploy, beside kafkajs
   --rounds N       the turns of each side of a comparison (default 5)
   --followers N    instead, measure what N followers of different keys cost, and fail at a miss
   --growth         instead, measure the costs of large logs, and fail if one misses its aim
@@ -52,7 +53,16 @@ Paired runs, in which two systems take turns in short slices:
   --profiles DIR   write CPU profiles of the warm leader, gateway and client for each row
 `;
 
-const sets = ["usual", "costs", "age", "failover", "tenants", "exports", "overload"] as const;
+const sets = [
+  "usual",
+  "costs",
+  "age",
+  "failover",
+  "tenants",
+  "exports",
+  "overload",
+  "groups",
+] as const;
 const peers = ["etcd", "nats", "redis", "bullmq"] as const;
 
 const flags = {

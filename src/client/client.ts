@@ -26,6 +26,7 @@ import { Calls } from "./core/calls.js";
 import type { CallOptions, CallWrapper } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
 import { KeysCheck } from "./grpc/keys/check.js";
+import type { ListCursorsOptions } from "./core/log-base.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
 import type {
@@ -250,7 +251,7 @@ export class Client extends ClientLog implements AsyncDisposable {
   }
 
   /** Lists the cursors of all logs, by log and name. @throws the errors of `logs()`. */
-  async allCursors(options: CallOptions = {}): Promise<CursorDescription[]> {
+  async allCursors(options: ListCursorsOptions = {}): Promise<CursorDescription[]> {
     return this.#logs.allCursors(options);
   }
 

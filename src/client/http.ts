@@ -32,6 +32,7 @@ import type { CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
 import type { ServerInfo } from "./core/cluster-admin.js";
 import { invalid } from "./core/errors.js";
+import type { ListCursorsOptions } from "./core/log-base.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
 import { queuesOf } from "./core/queues/queue.js";
@@ -60,8 +61,11 @@ import { fetchWith } from "./fetch/token-fetch.js";
 import { FetchTransport } from "./fetch/transport.js";
 
 export { ProglogError } from "../common/errors.js";
-export type { CursorConsumer } from "../common/api/cursors/shares.js";
-export type { CursorDescription, LogDescription } from "../common/api/log-description.js";
+export type {
+  CursorConsumer,
+  CursorDescription,
+  LogDescription,
+} from "../common/api/log-description.js";
 export type {
   HttpBatchOptions,
   HttpBatchReceipt,
@@ -70,7 +74,10 @@ export type {
   HttpValue,
 } from "./fetch/appends.js";
 export type { CallOptions as HttpCallOptions } from "./core/calls.js";
-export type { SetCursorOptions as HttpSetCursorOptions } from "./core/log-base.js";
+export type {
+  ListCursorsOptions,
+  SetCursorOptions as HttpSetCursorOptions,
+} from "./core/log-base.js";
 export type {
   CreateLogOptions as HttpCreateLogOptions,
   ListLogsOptions as HttpListLogsOptions,
@@ -343,7 +350,7 @@ export class HttpClient extends HttpLog {
   }
 
   /** Lists the cursors of all logs, by log and name. @throws the errors of `logs()`. */
-  async allCursors(options: CallOptions = {}): Promise<CursorDescription[]> {
+  async allCursors(options: ListCursorsOptions = {}): Promise<CursorDescription[]> {
     return this.#logs.allCursors(options);
   }
 

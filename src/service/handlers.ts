@@ -182,9 +182,9 @@ const handlers: Handlers<NodeServices> = {
     groups.find(request.name, visibleLogsOf(request, scope)),
   resetGroup: async ({ groupResets }, request, { signal }) => groupResets.reset(request, signal),
   findCursor: async ({ cursors }, { log, name, logId }) => cursors.find(log, name, logId),
-  async listCursors({ cursors, catchUp }, { log, logId }) {
+  async listCursors({ cursors, catchUp }, { log, logId, withLagMs }) {
     await catchUp.beforeList();
-    return cursors.list(log, logId);
+    return cursors.list(log, logId, withLagMs);
   },
   changeCursor: ({ cursors }, request, { signal }) => cursors.change(request, signal),
   shareCursor: ({ cursors }, request, { signal }) => cursors.share(request, signal),

@@ -10,6 +10,7 @@ import { withLastingFaults } from "./liveness/lasting-faults.js";
 import { withSlowTenants } from "./liveness/slow-tenants.js";
 import { withAtomic } from "./model/atomic/plan.js";
 import { withCareless } from "./model/careless/plan.js";
+import { withGroup } from "./model/groups/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
 import { withPipelines } from "./model/pipelines.js";
 import { modelPlan } from "./model/plan.js";
@@ -84,6 +85,7 @@ const families = {
   liveness: { salt: 13_000_000, steps: 2000, extend: withLastingFaults },
   burst: { salt: 29_000_000, steps: 500, extend: withBurst },
   fairness: { salt: 30_000_000, steps: 500, extend: withSlowTenants },
+  groups: ofModel(31_000_000, groupPlan, 5000),
 } satisfies Record<string, Family>;
 
 export type FamilyName = keyof typeof families;
@@ -161,6 +163,11 @@ function tenantPlan(plan: Plan, random: SeededRandom): Plan {
   const others = [jobPlan, jobPlan, takeoverPlan, eventPlan];
   const controlled = (): Plan => withControls(withJobOptions(withQueues(plan)));
   return withTenants(random.chance(0.3) ? controlled() : random.pick(others)(plan, random));
+}
+
+function groupPlan(usual: Plan, random: SeededRandom): Plan {
+  const plan = withGroup(random.chance(0.3) ? withAdverseConditions(usual) : usual);
+  return random.chance(0.15) ? withDisasterRecoveries(plan) : plan;
 }
 
 function transactionPlan(plan: Plan, random: SeededRandom, nodeCount = random.pick([1, 3])): Plan {

@@ -92,6 +92,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(5, "pipelines"),
     ...first(20, "careless"),
     ...first(6, "transactions"),
+    ...first(30, "groups"),
     ...first(9, "removal"),
     ...first(5, "bucket"),
     ...first(10, "restore"),

@@ -18,6 +18,7 @@ import type { CursorsPage } from "../../common/api/operations.js";
 import { millisecondsHint } from "../../common/text/duration.js";
 import type { CallOptions, Calls } from "./calls.js";
 import { beforeChange, invalid } from "./errors.js";
+import type { ListCursorsOptions } from "./log-base.js";
 import { LogLookup } from "./log-lookup.js";
 import { refuseUnknownOptions } from "./options/known-options.js";
 import { TypedView } from "./typed/typed-log.js";
@@ -172,11 +173,15 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
     });
   }
 
-  async allCursors(options: CallOptions): Promise<CursorDescription[]> {
-    return this.#calls.run(options, [], async (limits) => {
+  async allCursors(options: ListCursorsOptions): Promise<CursorDescription[]> {
+    return this.#calls.run(options, ["withLagMs"], async (limits) => {
       const cursors: CursorDescription[] = [];
       for (let after: string | null | undefined; after !== null;) {
-        const page: CursorsPage = await this.#calls.ask("listAllCursors", { after }, limits);
+        const page: CursorsPage = await this.#calls.ask(
+          "listAllCursors",
+          { after, withLagMs: options.withLagMs },
+          limits,
+        );
         cursors.push(...page.cursors);
         after = page.next;
       }

@@ -145,7 +145,7 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   },
   findCursor: { send: ({ log, name, logId }) => ["GET", cursorPath(log, name), { logId }] },
   listCursors: {
-    send: ({ log, logId }) => ["GET", `${logPath(log)}/cursors`, { logId }],
+    send: ({ log, ...fields }) => ["GET", `${logPath(log)}/cursors`, fields],
     take: (json) => listIn(json, "cursors"),
   },
   // The answer to a release or a deletion is empty.

@@ -17,7 +17,6 @@ import type { BucketProgress, BucketReport, BucketTask } from "./bucket/calls.js
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
 import type { StateAnswer, StateRequest } from "./comparison.js";
-import type { Share, ShareRequest } from "./cursors/shares.js";
 import type { KeyHistoryRequest, KeysRequest, RecordPage } from "./keys/pages.js";
 import type { KeyRead, KeyReadRequest } from "./keys/keys.js";
 import type {
@@ -30,6 +29,8 @@ import type {
   LogsRequest,
   OutcomeRequest,
   PutLog,
+  Share,
+  ShareRequest,
 } from "./log-description.js";
 import type { HistoryPage, HistoryRequest } from "./queues/job-events.js";
 import type { FoundResult, ResultRequest } from "./queues/job-results.js";
@@ -61,6 +62,11 @@ export interface Listing {
   readonly limit?: number | undefined;
   /** The logs of the original caller, as in the access file. Relays and gateways set it. */
   readonly within?: readonly string[] | undefined;
+}
+
+/** Asks for `lagMs`, which may take a read for each cursor. Older nodes ignore this. */
+export interface WithLagMs {
+  readonly withLagMs?: boolean | undefined;
 }
 
 /** Cursors by log and name. `next` is `after` for the next page, or null on the last one. */
@@ -134,11 +140,11 @@ interface Shapes {
   findGroup: [Pick<Listing, "within"> & { readonly name: string }, topic.GroupDescription];
   resetGroup: [topic.ResetGroupRequest & Ticketed, topic.GroupReset];
   findCursor: [InLog & { readonly name: string }, CursorDescription];
-  listCursors: [InLog, readonly CursorDescription[]];
+  listCursors: [InLog & WithLagMs, readonly CursorDescription[]];
   /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
   changeCursor: [CursorRequest & Ticketed, CursorDescription];
   shareCursor: [ShareRequest, Share];
-  listAllCursors: [Listing, CursorsPage];
+  listAllCursors: [Listing & WithLagMs, CursorsPage];
   putQueue: [queue.PutQueueRequest & Ticketed, queue.PutQueue];
   findQueue: [queue.InQueue, queue.QueueStatus];
   listQueues: [queue.QueuesRequest & Listing, queue.QueuesPage];

@@ -71,7 +71,9 @@ export function CursorList(
 
 /** The cursors of all logs, beside Kafka's groups. They are the consumer groups of our clients. */
 export function AllCursors({ logs }: { readonly logs: readonly RatedLog[] }): VNode {
-  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>(["cursors"]));
+  const cursors = usePoll("cursors", async (round) =>
+    round.list<CursorDescription>(["cursors"], { withLagMs: "true" }),
+  );
   const rates = new Map(logs.map(({ name, rate }) => [name, rate]));
   const columns: Column<CursorDescription>[] = [
     {
@@ -85,7 +87,7 @@ export function AllCursors({ logs }: { readonly logs: readonly RatedLog[] }): VN
     {
       title: "Status",
       kind: "wide",
-      cell: (one) => <Concerns of={readerConcerns(one, rates.get(one.log))} />,
+      cell: (one) => <Concerns of={readerConcerns(one, rates.get(one.log) ?? null)} />,
     },
     { title: "Lag", kind: "number", cell: (one) => <Lag {...one} />, rank: ({ lag }) => lag },
     { title: "Holder", cell: (one) => <Holders {...one} /> },

@@ -87,7 +87,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
   const { log } = props;
   const { name, startOffset, endOffset } = log;
   const cursors = usePoll(name, async (round) =>
-    round.list<CursorDescription>(["logs", name, "cursors"]),
+    round.list<CursorDescription>(["logs", name, "cursors"], { withLagMs: "true" }),
   );
   const queues = useQueues(name);
   const named = address.value.query.tab;

@@ -2,8 +2,7 @@
  * /logs/{name}/cursors: cursors, and claims on them. A cursor is a named position in a log. Readers
  * move it forward.
  */
-import { shareActions } from "../../common/api/cursors/shares.js";
-import { claimLeaseMs } from "../../common/api/log-description.js";
+import { claimLeaseMs, shareActions } from "../../common/api/log-description.js";
 import type { ErrorCode } from "../../common/errors.js";
 import {
   cursorId,
@@ -23,6 +22,9 @@ import { ticketParameter } from "../routes/ticket-routes.js";
 const epochSchema = { type: "integer", minimum: 1, maximum: 2 ** 32 - 1 } as const;
 const idParameter = query("id", cursorId.description, cursorId);
 const logIdParameter = query("logId", logIdSchema.description, logIdSchema);
+const lagParameter = query("withLagMs", "Also find each cursor's lagMs", {
+  type: "boolean",
+} as const);
 const fromSchema = {
   ...integer,
   description: "Where you last saw the cursor. If it stands below that, it isn't moved",
@@ -42,7 +44,7 @@ const list = jsonRoute({
   operation: "listCursors",
   operationId: "listCursors",
   summary: "List the cursors of a log",
-  parameters: [logIdParameter],
+  parameters: [logIdParameter, lagParameter],
   responses: {
     200: {
       description: "All cursors of the log",
@@ -54,8 +56,8 @@ const list = jsonRoute({
     },
   },
   problems: ["unknown-log", "cannot-confirm"],
-  async answer(exchange, { logId }, log = "") {
-    return [200, { cursors: await exchange.call("listCursors", { log, logId }) }];
+  async answer(exchange, given, log = "") {
+    return [200, { cursors: await exchange.call("listCursors", { ...given, log }) }];
   },
 });
 
@@ -65,7 +67,7 @@ const listAll = jsonRoute({
   operation: "listAllCursors",
   operationId: "listAllCursors",
   summary: "List the cursors of all logs",
-  parameters: listing,
+  parameters: [...listing, lagParameter],
   responses: pageOf("cursors", "Cursor"),
   problems: ["cannot-confirm", "unavailable"],
   answer: async (exchange, page) => [200, await exchange.call("listAllCursors", page)],

@@ -399,7 +399,7 @@ export const schemas = {
       lag: { ...integer, description: "Number of unread records that still exist" },
       lagMs: {
         ...integer,
-        description: "In listings: the age of the oldest unread record, if any",
+        description: "With withLagMs: the age of the oldest unread record",
       },
       deleted: { ...integer, description: "Number of unread records that were deleted, if any" },
       holder: { type: ["string", "null"], description: "Who has claimed it" },
@@ -417,7 +417,7 @@ export const schemas = {
     id: { ...integer, description: "The cursor's id" },
     epoch: {
       ...integer,
-      description: "Pass it with each move, which then moves only these shards",
+      description: "Pass it with each move of these shards",
     },
     offset: { ...integer, description: "The next offset to read, and the from of the next move" },
     lag: integer,

@@ -121,7 +121,7 @@ export class Leases {
     for (const lease of all) if (this.isExpired(lease)) void this.end(lease);
   }
 
-  /** Free shards must not wait for a consumer that hangs or has crashed, while others could read. */
+  /** Free shards must not wait for a consumer that hangs or has crashed. */
   #passOverLate(): void {
     const nowMs = this.#clock.now();
     if (nowMs - this.#shortCheckedMs < checkIntervalMs) return;

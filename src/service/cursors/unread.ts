@@ -3,8 +3,8 @@
  * metrics and findings all use this. As in Kafka, the lag includes the offsets of records that
  * compaction has removed, because an exact count would mean reading the log.
  *
- * A stored offset of 0 means the oldest record, so that retention can't overtake a cursor before its
- * first commit. Callers see the start of the log instead, and may name that as a move's `from`.
+ * A stored offset of 0 means the oldest record, so that retention can't overtake a cursor before
+ * its first commit. Callers see the start of the log instead, and may name that as a move's `from`.
  */
 import type { CursorDescription } from "../../common/api/log-description.js";
 import { formatFor } from "../../common/formats.js";

@@ -1,4 +1,7 @@
-/** Lets the leader hold a request until a cursor has changed. */
+/**
+ * Lets the leader hold a request until a cursor has changed. Exclusive consumers wait for their
+ * claim in this way, and shared ones for the news that their share is outdated.
+ */
 import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
 import { noLeaderError } from "../leader.js";

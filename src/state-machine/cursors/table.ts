@@ -7,8 +7,8 @@
  * decides this by its clock, and releases the claim with an entry. Nothing here uses a clock,
  * because the table must be the same on all members.
  *
- * Several consumers may share a cursor instead (shares.ts). Each has an epoch of its own, and a move
- * with that epoch moves only its part of the keys.
+ * Several consumers may share a cursor instead (shares.ts). Each has an epoch of its own, and a
+ * move with that epoch moves only its part of the keys.
  *
  * The offsets of Kafka's groups are cursors too. A cursor that a group has created belongs to that
  * group, and expires if it isn't used. Other cursors never expire, even if a group commits them.

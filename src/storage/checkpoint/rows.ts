@@ -32,7 +32,7 @@ export interface CursorRow {
   readonly usedMs?: number | undefined;
   /** The consumers that share the cursor, oldest first; missing if there are none (format 11). */
   readonly shares?: readonly ShareRow[] | undefined;
-  /** The next offset of each shard, unless they are all equal. `offset` is the lowest (format 11). */
+  /** The next offset of each shard, unless all are equal. `offset` is the lowest (format 11). */
   readonly shardOffsets?: readonly number[] | undefined;
 }
 

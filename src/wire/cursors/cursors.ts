@@ -2,9 +2,13 @@
  * Converts cursors and cursor changes to and from their gRPC messages, for clients and nodes. In
  * the messages, 0 means "no epoch", because the epoch of a claim is at least 1.
  */
-import { shareActions } from "../../common/api/cursors/shares.js";
-import type { Share, ShareRequest } from "../../common/api/cursors/shares.js";
-import type { CursorDescription, CursorRequest } from "../../common/api/log-description.js";
+import { shareActions } from "../../common/api/log-description.js";
+import type {
+  CursorDescription,
+  CursorRequest,
+  Share,
+  ShareRequest,
+} from "../../common/api/log-description.js";
 import { ProglogError } from "../../common/errors.js";
 import type {
   ChangeCursorRequest,

@@ -4,7 +4,7 @@
  */
 import { progressText, uniqueOf } from "../../common/api/queues/job-options.js";
 import type { KeyCondition } from "../../common/api/keys/keys.js";
-import type { Listing } from "../../common/api/operations.js";
+import type { Listing, WithLagMs } from "../../common/api/operations.js";
 import type * as api from "../../common/api/queues/queues.js";
 import type { HistoryPage, HistoryRequest, JobEvent } from "../../common/api/queues/job-events.js";
 import { jobOutcomes, priorities } from "../../common/api/queues/queues.js";
@@ -56,8 +56,14 @@ export function unnamed<Wire extends Named>({
 }
 
 export const listing = [
-  (asked: Listing): gen.ListAllCursorsRequest => ({ ...asked, within: listToWire(asked.within) }),
-  (wire: gen.ListAllCursorsRequest): Listing => ({ ...wire, within: wire.within?.items }),
+  (asked: Listing & WithLagMs): gen.ListAllCursorsRequest => ({
+    ...asked,
+    within: listToWire(asked.within),
+  }),
+  (wire: gen.ListAllCursorsRequest): Listing & WithLagMs => ({
+    ...wire,
+    within: wire.within?.items,
+  }),
 ] as const;
 
 type AskedHistory = HistoryRequest & Pick<Listing, "within">;

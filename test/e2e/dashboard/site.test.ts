@@ -103,10 +103,14 @@ test("the site has no dead links, and a reader finds pages on a desktop and a ph
     "connection refused": "/troubleshooting.html#connection-refused",
     "where is the data stored": "/guide/faq.html#where-is-the-data-stored",
     "TTL for a key": "/guide/faq.html#how-do-i-set-a-ttl",
+    "consumer group": "/guide/consumer-groups.html",
+    "replay from a timestamp": "/guide/cursors.html#replay-from-a-timestamp",
+    "skip a record that crashes my consumer": "/troubleshooting.html#skip-a-record",
     "copy a log to another cluster": "/guide/faq.html#how-do-i-copy",
   })) {
     expect((await find(page, query))[0], query).toContain(best);
   }
+  expect((await find(page, "partitions")).slice(0, 5).join()).toContain("/consumer-groups.html");
   expect((await find(page, "Raft simulator")).join()).not.toMatch(/\/(internals|adr|files)\//);
   await page.getByRole("searchbox").fill("NodeOptions");
   await page.locator('a.result[href$="#nodeoptions"]').click();

@@ -65,6 +65,7 @@ const u16Max = after("common/record", "u16Max = ");
 /** The figures of each row that names no option, by the start of its first cell. */
 const figures: Readonly<Record<string, readonly number[]>> = {
   "cursors, ": of("service/cursors/cursors", "cursorCountMax"),
+  "consumers of a shared cursor": of("common/api/cursors/shares", "sharedConsumersMax"),
   queues: of(queueTable, "queueCountMax"),
   workers: of(queueTable, "workerCountMax"),
   schedules: of("state-machine/queues/schedule-table", "scheduleCountMax"),

@@ -67,7 +67,9 @@ function tablesOf(state: Checkpoint): Record<string, unknown> {
   const { named, queues, jobPages, outcomes, schedules, producers, keyPages } = state;
   const logs = (named?.logs ?? []).map(({ row }) => row);
   const starts = [...logsOf(state)].map(([log, { startOffset }]) => [log, startOffset]);
-  const cursors = state.cursors.map(({ epoch: _epoch, holder: _holder, ...kept }) => kept);
+  const cursors = state.cursors.map(
+    ({ epoch: _epoch, holder: _holder, shares: _shares, ...kept }) => kept,
+  );
   const defaults = named?.defaultRetention ?? {};
   const sorted = producers.map((row) => JSON.stringify(row)).sort();
   return {

@@ -32,8 +32,9 @@ export class CursorReader {
     this.name = program.random.pick(program.plan.cursorNames);
     this.#scene = scene;
     this.#program = program;
-    this.#reading = new Reading(scene, this.handle, filterOf(this.name), (log, since) =>
-      ledger.statesSince(log, this.name, since).map(({ offset }) => offset),
+    this.#reading = new Reading(scene, this.handle, filterOf(this.name), (log, since, earliest) =>
+      // Offset 0 stands for the oldest record.
+      ledger.statesSince(log, this.name, since).map(({ offset }) => offset || earliest),
     );
   }
 

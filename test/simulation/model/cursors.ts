@@ -44,6 +44,11 @@ export function cursors(scene: Scene): Feature {
   };
 }
 
+/** A cursor at offset 0 is shown at the start of its log. */
+function isShownAs(stored: number, shown: number, { likelyLog }: Handle): boolean {
+  return shown === stored || (stored === 0 && shown <= (likelyLog?.startOffset ?? 0));
+}
+
 function checkEpochs({ ledger, world }: Scene): void {
   const highest = new Map<string, number>();
   for (const { log, name, states, deletedAt } of ledger.cursors.values()) {
@@ -88,7 +93,7 @@ class Operator {
     this.#scene.moves.all.push({ type: "set", handle, name, call, to, reset });
     const offset = await this.#offsetIn(call, handle, what);
     if (offset === undefined) return false;
-    if (reset ? offset === to : offset >= to) return true;
+    if (reset ? isShownAs(to, offset, handle) : offset >= to) return true;
     return this.#scene.world.violate("lost", `the ${what} leaves it at ${offset}`);
   }
 
@@ -99,7 +104,7 @@ class Operator {
     const offset = await this.#offsetIn(call, handle, what);
     if (offset === undefined || handle.log === undefined) return;
     const states = ledger.statesSince(handle.log, name, call.beganAt);
-    if (states.some((state) => state.offset === offset)) return;
+    if (states.some((state) => isShownAs(state.offset, offset, handle))) return;
     world.violate("stale-read", `a ${what} shows ${offset}, where it didn't stand during the call`);
   }
 

@@ -12,6 +12,7 @@ import { isRefused } from "./call.js";
 import { careless } from "./careless/careless.js";
 import { cursors } from "./cursors.js";
 import type { Action, Feature, Scene } from "./feature.js";
+import { groups } from "./groups/groups.js";
 import { kafka } from "./kafka/kafka.js";
 import { keys } from "./keys.js";
 import { Ledger } from "./ledger.js";
@@ -49,6 +50,7 @@ const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
 };
 
 function featuresOf(scene: Scene, plan: ModelPlan): [string, Feature][] {
+  if (plan.group) return [["groups", groups(scene, plan.group)]];
   if (plan.transactionKeys) return [["transactions", transactions(scene, plan.transactionKeys)]];
   if (plan.careless) return [["careless", careless(scene, plan.careless)]];
   return Object.entries(features).map(([name, make]) => [name, make(scene)]);
@@ -188,7 +190,7 @@ export class Model {
   judge(): void {
     this.#scene.writes.judge();
     for (const [, { judge }] of this.#features) judge?.();
-    this.#scene.moves.judge();
+    if (this.plan.group === undefined) this.#scene.moves.judge();
   }
 
   /** Checks that a node still holds the records that were appended to a log. */

@@ -92,20 +92,19 @@ function isCreated({ offset, startOffset, at }: CursorState, moves: readonly Mov
 }
 
 /**
- * A loop that has just created its cursor moves it along each time that the log is trimmed. It may
- * also take a cursor for its own that others have just created and reset.
+ * A cursor at offset 0 stands for the oldest record. In an older format, the loop that finds it
+ * there moves it along each time that the log is trimmed.
  */
 function followsStart(
   earlier: readonly CursorState[],
-  { offset, startOffset }: CursorState,
+  { offset, startOffset, at }: CursorState,
   moves: readonly Move[],
 ): boolean {
-  const [first] = earlier;
-  if (first === undefined) return false;
-  const isCreator = ({ type, call }: Move): boolean =>
-    type === "loop" && call.beganAt <= first.at && first.at <= call.endedAt;
+  const zeros = earlier.filter((state) => state.offset === 0);
+  const hasSeenZero = ({ type, call }: Move): boolean =>
+    type === "loop" && call.beganAt <= at && zeros.some((state) => state.at <= call.endedAt);
   const isForward = (earlier.at(-1)?.offset ?? 0) < offset;
-  return isForward && offset <= startOffset && moves.some(isCreator);
+  return isForward && offset <= startOffset && moves.some(hasSeenZero);
 }
 
 /** One entry can hold the changes of several calls, so this follows all chains of them. */
@@ -116,7 +115,7 @@ function isMoved(
   moves: readonly Move[],
 ): boolean {
   const wantedFrom = (offset: number): number =>
-    log.next(filterOf(name), offset, after.at)?.offset ?? Infinity;
+    log.next(filterOf(name), offset || after.startOffset, after.at)?.offset ?? Infinity;
   // A former holder may move the cursor until somebody else claims it.
   const fences = [before, after].flatMap(({ holder, epoch }) =>
     holder === "" ? [0, epoch - 1] : [epoch],

@@ -8,6 +8,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FaultClass, Plan } from "../plan.js";
 import type { AtomicPlan } from "./atomic/plan.js";
 import type { CarelessPlan } from "./careless/plan.js";
+import type { GroupPlan } from "./groups/plan.js";
 import type { KafkaPlan } from "./kafka/plan.js";
 import type { QueuePlan } from "./queues/plan.js";
 import type { RemovalPlan } from "./removal/plan.js";
@@ -49,6 +50,8 @@ export interface ModelPlan {
   readonly careless?: CarelessPlan;
   /** If given, transactions over these keys replace the careless programs. */
   readonly transactionKeys?: readonly string[];
+  /** A run with a shared cursor has no other feature either. */
+  readonly group?: GroupPlan;
 }
 
 /** Turns a plan into one for the model, which has no other clients. */

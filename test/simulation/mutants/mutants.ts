@@ -13,6 +13,7 @@ import { carelessMutants } from "./careless-mutants.js";
 import { consistencyCheckMutants } from "./consistency-check-mutants.js";
 import { coreMutants } from "./core-mutants.js";
 import { diskSpaceMutants } from "./disk-space-mutants.js";
+import { groupMutants } from "./group-mutants.js";
 import { hostMutants } from "./host-mutants.js";
 import { httpMutants } from "./http-mutants.js";
 import { kafkaMutants } from "./kafka-mutants.js";
@@ -44,6 +45,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("pipelines", pipelineMutants),
   ...inFamily("careless", carelessMutants),
   ...inFamily("transactions", transactionMutants),
+  ...inFamily("groups", groupMutants),
   ...inFamily("queues", queueMutants),
   ...inFamily("crashes", crashMutants),
   ...inFamily("jobs", jobMutants),

@@ -359,7 +359,7 @@ describe("a backup of one log", () => {
     const given = [holeOf(0, far, 5), one, holeOf(far + 2, far, 1000), other];
     const disk = quickDisk();
     const backup = await backupOf([...given, holeOf(2 * far + 3, 2, 2000)]);
-    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(10);
+    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(11);
     const started = await startOn(disk);
     const { logs } = started.life.core;
     const log = logs.records((await settled(started, logs.find(logName))).id);
@@ -384,7 +384,7 @@ describe("a backup of one log", () => {
   });
 
   test("has the newest disk format, even if it needs nothing of it", async () => {
-    expect((await restored(quickDisk())).checkpoint.format).toBe(10);
+    expect((await restored(quickDisk())).checkpoint.format).toBe(11);
   });
 
   test("keeps the end of a named log whose records have all expired", async () => {
@@ -530,7 +530,7 @@ describe("a backup of a cluster", () => {
   test("is in format 3 for the command of release 0.3.0, and has every record", async () => {
     const started = await source();
     await settled(started, started.life.core.replica.formats.raise());
-    expect(started.life.core.replica.formats.applied).toBe(10);
+    expect(started.life.core.replica.formats.applied).toBe(11);
     const pieces: Buffer[] = [];
     await settled(
       started,

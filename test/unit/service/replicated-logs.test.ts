@@ -466,7 +466,7 @@ test("a leader counts a format as needed as soon as it proposes an entry of it",
   await cluster(1);
   const replica = net.replica("n1");
   const raising = replica.formats.raise();
-  expect([replica.formats.applied, replica.formats.needed]).toEqual([1, 10]);
+  expect([replica.formats.applied, replica.formats.needed]).toEqual([1, 11]);
   await raising;
 });
 

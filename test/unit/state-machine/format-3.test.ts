@@ -169,7 +169,7 @@ test("a snapshot of format 3 lacks a field that older releases require", async (
 
 test("an entry of an unknown format stops the node", async () => {
   const { apply } = await start(3, false);
-  expect(() => apply(encodeFormat(11, 1))).toThrow("the disk format is known");
+  expect(() => apply(encodeFormat(12, 1))).toThrow("the disk format is known");
 });
 
 test("format 4 lasts through a snapshot, which lacks a field that 0.3.0 requires", async () => {

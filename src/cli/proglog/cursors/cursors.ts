@@ -102,7 +102,8 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     const limits = { timeoutMs, signal };
     const log = client.log(logName);
     if (action.type === "list") {
-      const cursors = await (action.isAll ? client.allCursors(limits) : log.cursors(limits));
+      const asked = { ...limits, withLagMs: true };
+      const cursors = await (action.isAll ? client.allCursors(asked) : log.cursors(asked));
       const lines = isJsonPrinted
         ? [JSON.stringify(cursors)]
         : [...cursorLines(cursors, action.isAll), ...consumerLines(cursors, action.isAll)];

@@ -27,7 +27,7 @@ export class CursorOutput {
   #committed: Promise<void> = Promise.resolve();
   #last: CursorRecord | undefined;
 
-  /** @param retryClock If given, the last commit is repeated until it succeeds, or `print` aborts. */
+  /** @param retryClock If given, the last commit is retried until the signal aborts. */
   constructor(output: Output, bytesOf: (record: CursorRecord) => Buffer, retryClock?: Clock) {
     this.#retryClock = retryClock;
     this.#output = output;

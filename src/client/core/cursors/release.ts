@@ -18,13 +18,18 @@ const closingMs = 1000;
 export class Release {
   readonly #calls: Calls;
   readonly #send: (limits: Deadline) => Promise<void>;
+  readonly #isIdle: () => boolean;
   #state: "none" | "sent" | "done" = "none";
 
-  /** @param send Sends the request, with retries. It must be safe to repeat. */
-  constructor(calls: Calls, send: (limits: Deadline) => Promise<void>) {
+  /**
+   * @param send Sends the request, with retries. It must be safe to repeat.
+   * @param isIdle True if a closing client may release it, because no record is being worked on.
+   */
+  constructor(calls: Calls, send: (limits: Deadline) => Promise<void>, isIdle = () => false) {
+    this.#isIdle = isIdle;
     this.#calls = calls;
     this.#send = send;
-    calls.releases?.add(this.#atClose);
+    calls.releases.add(this.#atClose);
   }
 
   /** `sent` means requested, but not yet confirmed. */
@@ -46,7 +51,7 @@ export class Release {
 
   /** Says that the client needn't release the claim when it closes. */
   forget(): void {
-    this.#calls.releases?.delete(this.#atClose);
+    this.#calls.releases.delete(this.#atClose);
   }
 
   async #try(triesLeft: number): Promise<void> {
@@ -62,6 +67,7 @@ export class Release {
 
   /** Runs while the client is closing, when ordinary calls can no longer start. */
   readonly #atClose = async (): Promise<void> => {
+    if (!this.#calls.releasesAll && !this.#isIdle()) return;
     const { clock } = this.#calls.parts;
     const late = new AbortController();
     const timer = clock.setTimer(closingMs, () => late.abort());

@@ -1,6 +1,6 @@
 /**
- * `proglog consume --exclusive` on a simulated cluster: which command reads, and what a command
- * does after it has lost its cursor.
+ * `proglog consume --exclusive` and `--shared` on a simulated cluster: which command reads, and
+ * what a command does after it has lost its cursor.
  */
 import { PassThrough } from "node:stream";
 
@@ -103,4 +103,21 @@ test("a command fails if its cursor is reset, and leaves the cursor there", asyn
   await client.produce("c");
   expect(await reader.ended).not.toBe(exitCodes.done);
   expect(await client.cursor("mails")).toMatchObject({ offset: 0 });
+});
+
+test("commands with --shared divide the records, and one that stops hands its keys over", async () => {
+  const cluster = await start();
+  const [first, second] = [read(cluster, ["--shared"]), read(cluster, ["--shared"])];
+  const lines = () => (first.printed() + second.printed()).split("\n").filter(Boolean);
+  const values = Array.from({ length: 50 }, (_, nth) => `${nth}`);
+  await cluster.advance(2000);
+  await cluster.client().produceBatch(values);
+  await cluster.until(() => lines().length >= 52);
+  expect([first, second].map((one) => one.printed().length > 20)).toEqual([true, true]);
+  first.stop();
+  expect(await first.ended).toBe(exitCodes.done);
+  await cluster.client().produceBatch(values.map((value) => `later ${value}`));
+  await cluster.until(() => lines().length >= 102);
+  second.stop();
+  expect([await second.ended, lines().length, new Set(lines()).size]).toEqual([0, 102, 102]);
 });

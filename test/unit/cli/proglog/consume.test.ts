@@ -124,8 +124,15 @@ test.each([
   [["--key-prefix", "k", "--from", "5"], { from: 5, keyPrefix: "k", ...searching }],
   [["--local"], { from: "earliest", consistency: "local" }],
   [["-f"], { from: "earliest", follow: true }],
-  [["--cursor", "x", "--key", "k"], { cursor: "x", exclusive: false, key: "k", ...searching }],
-  [["--cursor", "x", "--exclusive"], { cursor: "x", exclusive: true }],
+  [
+    ["--cursor", "x", "--key", "k"],
+    { cursor: "x", exclusive: false, shared: false, key: "k", ...searching },
+  ],
+  [["--cursor", "x", "--exclusive"], { cursor: "x", exclusive: true, shared: false }],
+  [
+    ["--cursor", "x", "--shared", "-f"],
+    { cursor: "x", exclusive: false, shared: true, follow: true },
+  ],
 ])("consume with %j asks for exactly these records", async (args, asked) => {
   const requests: ConsumeOptions[] = [];
   const consume = async function* (options: ConsumeOptions): AsyncGenerator<ConsumedRecord> {

@@ -341,3 +341,49 @@ test.each(clientKinds)("a loop follows the events of a queue over %s", async (ki
   });
   expect(await queue.set({ events: null })).toMatchObject({ events: null });
 });
+
+test("both clients share a cursor, and agree on the keys", async () => {
+  const name = await logWith();
+  const stopping = new AbortController();
+  const options = { cursor: "c", shared: true, follow: true, signal: stopping.signal };
+  const got = clientKinds.map((): string[] => []);
+  const ends = clientKinds.map(async (kind, nth) => {
+    for await (const batch of clientOf(kind).log(name).batches(options)) {
+      got[nth]?.push(...batch.map(({ key = "" }) => key));
+      await batch.at(-1)?.commit();
+    }
+  });
+  const cursor = async () => (await httpClient().log(name).cursors())[0];
+  const halves = { consumers: [{ shardCount: 128 }, { shardCount: 128 }] };
+  await expect.poll(cursor, patiently).toMatchObject(halves);
+  const keys = Array.from({ length: 60 }, (_, nth) => `${["Köln", "東京", "car"][nth % 3]}-${nth}`);
+  await add(name, ...keys);
+  await expect.poll(cursor, patiently).toMatchObject({ offset: 60 });
+  stopping.abort();
+  await Promise.allSettled(ends);
+  expect([got.flat().sort(), got.map(({ length }) => length > 10)]).toEqual([
+    keys.sort(),
+    [true, true],
+  ]);
+  expect(await cursor()).not.toHaveProperty("consumers");
+});
+
+test("with a time in the future, HTTP readers get no earlier record", async () => {
+  const name = await logWith();
+  const from = new Date(Date.now() + 3_600_000);
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  let passed = 0;
+  const onProgress = (offset: number): void => void (passed = offset);
+  const next = httpClient().log(name).consume({ from, follow: true, signal, onProgress }).next();
+  const url = `http://${node.httpAddr}/logs/${name}/data?follow=true&from=timestamp:${from.toISOString()}`;
+  const stream = await fetch(url, { headers: { accept: "application/x-ndjson" }, signal });
+  const chunk = stream.body?.getReader().read();
+  await expect
+    .poll(async () => add(name, "early").then(() => passed), patiently)
+    .toBeGreaterThan(0);
+  await setTimeout(100);
+  stopping.abort();
+  const ends = await Promise.allSettled([next, chunk]);
+  expect(ends.map(({ status }) => status)).toEqual(["rejected", "rejected"]);
+});

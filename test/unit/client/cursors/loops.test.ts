@@ -162,7 +162,7 @@ describe.each(clientKinds)("over %s, a worker", (kind) => {
     expect([worker.offsets, worker.error, world.cursor?.offset]).toEqual([[2], undefined, 2]);
   });
 
-  test("doesn't skip trimmed records if another reader had the cursor that it created", async () => {
+  test("starts at the oldest record if another reader had the new cursor, but never committed", async () => {
     const world = new CursorWorld();
     world.append("a", "b", "c");
     world.deleteCursor();
@@ -173,7 +173,7 @@ describe.each(clientKinds)("over %s, a worker", (kind) => {
     await world.clock.advance(1000);
     world.startOffset = 2;
     await world.clock.advance(claimMs + 1000);
-    expect([worker.offsets, worker.error?.code]).toEqual([[], "offset-trimmed"]);
+    expect([worker.offsets, worker.error?.code]).toEqual([[2], undefined]);
   });
 
   test("doesn't skip trimmed records if somebody moves its new cursor before the claim", async () => {

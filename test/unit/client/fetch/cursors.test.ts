@@ -178,7 +178,7 @@ test("refuses wrong options", async () => {
     client.consume({ cursor: 7 as unknown as string }).next(),
     client.consume({ exclusive: true }).next(),
     client.produce("a", { after: Object(7) as HttpCursorRecord }),
-    client.setCursor("a", -1),
+    client.setCursor("a", 0.5),
     client.cursors({ wait: 1 } as object),
   ];
   for (const call of wrong) await expect(call).rejects.toMatchObject(refused);

@@ -144,7 +144,7 @@ test("a batch from before format 4 is compared after the format is raised", asyn
   await node.send(0, "a");
   await node.run(node.core.replica.formats.raise());
   const offsets = [await node.send(0, "a"), await node.send(0, "b"), await node.send(1, "c")];
-  expect([offsets, node.core.replica.formats.applied]).toEqual([[0, 1, 2], 10]);
+  expect([offsets, node.core.replica.formats.applied]).toEqual([[0, 1, 2], 11]);
 });
 
 test("values that end with their own CRC are told apart", async () => {

@@ -155,6 +155,10 @@ const calls: Readonly<Record<string, Call>> = {
   GetCursor: async (client, log) =>
     codeOf(ask((answer) => client.getCursor({ log, name: "till" }, answer))),
   ListCursors: async (client, log) => codeOf(ask((answer) => client.listCursors({ log }, answer))),
+  ShareCursor: async (client, log) => {
+    const request = { log, name: "till", action: "take", consumer: "c" };
+    return codeOf(ask((answer) => client.shareCursor(request, answer)));
+  },
   ChangeCursor: async (client, log) => {
     const change = { $case: "put", value: put } as const;
     const request = { log, name: "till", cursorId: 0, change };

@@ -41,7 +41,7 @@ test("a peer of format 2 is accepted until the format is raised, and is then tol
   await node.client.endOffset();
   expect(await connect(2)).toMatchObject({ event: "peer-stream-up" });
   await node.client.createLog("raises-the-format");
-  const reason: unknown = expect.stringContaining("disk format 10");
+  const reason: unknown = expect.stringContaining("disk format 11");
   expect(await connect(2)).toMatchObject({ event: "peer-stream-down", reason });
   expect(await connect(3)).toMatchObject({ event: "peer-stream-down", reason });
   expect(await connect(4)).toMatchObject({ event: "peer-stream-down", reason });

@@ -212,7 +212,7 @@ test("a member that lacks format 5 stops the call until it is upgraded", async (
   await expect(client.produceAtomic(parts)).rejects.toEqual(refusedWith("unsafe-change"));
   older.mockRestore();
   expect((await client.produceAtomic(parts)).results).toMatchObject([{ offset: 0 }, { offset: 0 }]);
-  expect(formats.applied).toBe(10);
+  expect(formats.applied).toBe(11);
 });
 
 test("200 calls that overtake each other share 64 producers", async () => {

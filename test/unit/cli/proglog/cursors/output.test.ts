@@ -81,3 +81,27 @@ test("a write has at most 256 records, however small they are", async () => {
   const { writes } = await consume([], undefined, empty);
   expect(Math.max(...writes.map(({ length }) => length))).toBe(256);
 });
+
+test("with --follow, a commit that fails during an outage is repeated", async () => {
+  const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
+  onTestFinished(async () => cluster.close());
+  const [admin, client] = [cluster.client(), cluster.client({ onWarning: () => undefined })];
+  await admin.produce("last");
+  const stdout = new PassThrough().on("data", () => cluster.cut(client, cluster.nodes[0]!));
+  let stop = (_name: string): void => undefined;
+  const asked = new Promise<string>((resolve) => (stop = resolve));
+  const ended = runProglog(["consume", "--cursor", "c", "--follow"], {
+    ...surroundingsOf(client, [], stdout),
+    listenForStop: () => ({ asked, forced: new Promise<never>(() => undefined) }),
+  });
+  await cluster.advance(60_000);
+  expect((await admin.cursor("c")).offset).toBe(0);
+  cluster.heal();
+  await expect
+    .poll(async () => cluster.advance(1000).then(async () => admin.cursor("c")), {
+      timeout: 20_000,
+    })
+    .toMatchObject({ offset: 1 });
+  stop("SIGTERM");
+  expect(await ended).toBe(exitCodes.done);
+});

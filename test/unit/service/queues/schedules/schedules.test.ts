@@ -159,5 +159,5 @@ test("a table that 0.4.0 has restored takes no change until its format can be ra
   await expect(declare()).rejects.toMatchObject({ code: "unsafe-change" });
   replica.hearAddress(self);
   await declare();
-  expect([replica.formats.applied, replica.state.schedules.needsRepair]).toEqual([10, false]);
+  expect([replica.formats.applied, replica.state.schedules.needsRepair]).toEqual([11, false]);
 });

@@ -1,0 +1,175 @@
+/** Where cursors can be moved to, and what consumers do when the log's start or the cursor moves. */
+import { expect, test } from "vitest";
+
+import { boundedReadingOf } from "../../../../src/agent/node-metrics.js";
+import type { CursorRecord, ProglogError } from "../../../../src/index.js";
+import { groupWorld, range } from "./group-world.js";
+import type { Member } from "./group-world.js";
+
+const plain = { shared: false };
+const kinds = [plain, { ...plain, exclusive: true }, { shared: true }];
+
+/** A log whose start moves all the time. */
+async function expiring() {
+  const world = await groupWorld({ retentionMs: 5000 });
+  const traffic = async (seconds: number): Promise<void> => {
+    for (let nth = 0; nth < 2 * seconds; nth += 1)
+      await Promise.all([world.produce(1), world.cluster.advance(500)]);
+  };
+  const start = async () => (await world.admin.logs()).at(-1)?.startOffset ?? 0;
+  return { ...world, traffic, start };
+}
+
+test("setCursor takes what from takes", async () => {
+  const { cluster, log, produce } = await groupWorld();
+  await produce(10);
+  await cluster.advance(60_000);
+  const { timestampMs } = await produce(10);
+  await cluster.advance(10);
+  const offsets = [];
+  for (const to of [new Date(timestampMs), "latest", -3, "earliest", -100] as const)
+    offsets.push((await log.setCursor("trips", to, { reset: true })).offset);
+  expect(offsets).toEqual([10, 20, 17, 0, 0]);
+  await expect(log.setCursor("trips", new Date(timestampMs + 60_000))).rejects.toThrow("future");
+  await expect(log.setCursor("trips", undefined as never)).rejects.toThrow("must be an offset");
+});
+
+test("setCursor names the exclusive consumer that holds the cursor", async () => {
+  const { cluster, log, join } = await groupWorld();
+  join({ ...plain, exclusive: true, holder: "worker-7" });
+  await cluster.advance(500);
+  await expect(log.setCursor("trips", "latest")).rejects.toThrow("worker-7 holds the cursor. Stop");
+});
+
+test("with a time in the future, from and start deliver no earlier record", async () => {
+  const { cluster, log, produce, join, offsets } = await groupWorld();
+  const time = new Date((await produce(1)).timestampMs + 10_000);
+  const first = log.consume({ from: time, follow: true }).next();
+  const member = join({ ...plain, start: time });
+  await cluster.advance(2000);
+  await produce(1);
+  // A restart must not forget the time.
+  member.leave();
+  const once = join({ ...plain, start: time, follow: false });
+  join({ start: time });
+  await cluster.advance(10_000);
+  await produce(1);
+  await cluster.advance(500);
+  expect([(await first).value?.offset, offsets(), once.failure]).toEqual([2, [2], undefined]);
+});
+
+test.each(kinds)("a cursor stays at the oldest record until its first commit: %j", async (kind) => {
+  const { cluster, log, join, traffic, start, cursor } = await expiring();
+  await traffic(20);
+  const failed = join({ ...kind, finish: () => undefined });
+  await cluster.advance(2000);
+  failed.leave();
+  await traffic(20);
+  expect(await cursor()).toEqual(expect.not.objectContaining({ deleted: expect.anything() }));
+  // A move forward must not put it in front of the start.
+  expect((await log.setCursor("trips", 1)).offset).toBe(await start());
+  const oldest = await start();
+  const finish = async (batch: CursorRecord[]) =>
+    member.client.produce("x", { after: batch.at(-1) });
+  const member: Member = join({ ...kind, finish });
+  await cluster.advance(200);
+  expect([member.refusals, member.failure, (await cursor()).lag]).toEqual([[], undefined, 0]);
+  expect(member.got[0]?.offset).toBeOneOf([oldest, await start()]);
+});
+
+test("in an older format, a new consumer still starts at the oldest record", async () => {
+  const { cluster, produce, join, cursor } = await groupWorld({ retentionMs: 1000 }, 3, 10);
+  await produce(10);
+  await cluster.advance(20_000);
+  await produce(1);
+  const member: Member = join({
+    ...plain,
+    finish: async (batch) => member.client.produce("x", { after: batch[0] }),
+  });
+  await cluster.advance(200);
+  expect([member.got.map(({ offset }) => offset), member.refusals]).toEqual([[10], []]);
+  expect(await cursor()).toMatchObject({ offset: 11 });
+});
+
+test.each(kinds)("onTrimmed lets an overtaken consumer continue: %j", async (kind) => {
+  const { cluster, log, join, traffic, start, cursor } = await expiring();
+  await traffic(1);
+  await log.setCursor("trips", 1);
+  await traffic(20);
+  const without = join(kind);
+  const refusing = join({ ...kind, onTrimmed: () => Promise.reject(new Error("no")) });
+  await cluster.advance(1000);
+  expect([without.failure?.code, refusing.failure?.message]).toEqual(["offset-trimmed", "no"]);
+  expect((await cursor()).offset).toBe(1);
+  const errors: ProglogError[] = [];
+  const onTrimmed = async (error: ProglogError): Promise<void> => {
+    errors.push(error);
+    // The start moves again meanwhile.
+    await cluster.clock.sleep(8000);
+  };
+  const before = await start();
+  const member = join({ ...kind, onTrimmed });
+  await traffic(10);
+  expect(errors).toMatchObject([{ code: "offset-trimmed", fields: { cursor: "trips" } }]);
+  expect(member.got[0]?.offset).toBeGreaterThan(before);
+  expect([member.failure, (await cursor()).lag]).toEqual([undefined, 0]);
+});
+
+test("onTrimmed works without a cursor, and limit counts across it", async () => {
+  const { log, traffic, start } = await expiring();
+  await traffic(20);
+  const [offsets, oldest] = [[] as number[], await start()];
+  for await (const batch of log.batches({ from: 1, limit: 3, onTrimmed: () => offsets.push(-1) }))
+    offsets.push(...batch.map(({ offset }) => offset));
+  expect(offsets).toEqual([-1, ...range(oldest, oldest + 3)]);
+});
+
+test("a plain consumer warns once if its cursor is moved ahead, and keeps reading", async () => {
+  const { cluster, log, produce, join, hang } = await groupWorld();
+  await produce(100);
+  const member = join({ ...plain, max: 10 });
+  const thaw = hang(member);
+  await cluster.advance(500);
+  await log.setCursor("trips", "latest");
+  thaw();
+  await cluster.advance(500);
+  expect(member.warnings).toEqual([
+    expect.stringContaining("The cursor is ahead of this consumer"),
+  ]);
+  expect([member.got.length, member.failure]).toEqual([100, undefined]);
+});
+
+test("a program that commits with setCursor too gets no warning", async () => {
+  const { cluster, log, produce, join } = await groupWorld();
+  await produce(100);
+  const member = join({
+    ...plain,
+    max: 10,
+    finish: async (batch) =>
+      log.setCursor("trips", batch.at(-1)!.offset + 1).then(async () => batch[0]?.commit()),
+  });
+  await cluster.advance(2000);
+  expect([member.got.length, member.warnings]).toEqual([100, []]);
+});
+
+test("listings and metrics have the age of the oldest unread record", async () => {
+  const { cluster, admin, log, produce } = await groupWorld();
+  await produce(1);
+  await cluster.advance(60_000);
+  await produce(1);
+  for (const offset of [0, 1, 2]) await log.setCursor(`at-${offset}`, offset);
+  await cluster.advance(30_000);
+  for (const listing of [log.cursors({ withLagMs: true }), admin.allCursors({ withLagMs: true })]) {
+    const seconds = (await listing).map(({ lagMs }) => lagMs && Math.round(lagMs / 1000));
+    expect(seconds).toEqual([90, 30, undefined]);
+  }
+  expect((await log.cursors())[0]).not.toHaveProperty("lagMs");
+  const { core } = cluster.leader()!.life!;
+  let text = "";
+  void boundedReadingOf(core, cluster.nodes[0]!.life!.process, 1000).then((read) => (text = read));
+  await cluster.until(() => text !== "");
+  const values = [...text.matchAll(/^proglog_cursor_lag_seconds\{.*\} (\d+)/gm)].map(
+    ([, one]) => one,
+  );
+  expect(values).toEqual(["90", "30", "0"]);
+});
