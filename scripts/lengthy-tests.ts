@@ -15,6 +15,7 @@ const quickMsMax = 1000;
 const alwaysQuick = new Set([
   "formats/open",
   "formats/priorities",
+  "repo/surface/surface",
   "repo/tidy/layers",
   "simulation/families",
   "unit/http/append",

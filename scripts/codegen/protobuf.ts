@@ -69,6 +69,24 @@ function keepProtoHeader(code: string): string {
   return code.replace(assignment, `$1${definition}\n$&`);
 }
 
+/**
+ * Applies both patches.
+ *
+ * @throws Error if ts-proto now writes code that a patch doesn't match.
+ */
+export function patched(code: string, path: string): string {
+  const result = shareWriter(keepProtoHeader(code));
+  const count = (pattern: RegExp): number => result.match(pattern)?.length ?? 0;
+  const misses = {
+    shareWriter: count(/(?:request|response)Serialize:/g) - count(/\bserialize\(\w+, value\)/g),
+    keepProtoHeader: count(/_HeadersEntry\.decode\(/g) - count(/key === "__proto__"/g),
+  };
+  for (const [name, missed] of Object.entries(misses)) {
+    if (missed !== 0) throw new Error(`ts-proto's code for ${path} has changed. Adapt ${name}.`);
+  }
+  return result;
+}
+
 /** ts-proto requires the formatter even if it doesn't format, so it gets an empty module. */
 function stubFormatter(): void {
   const load = createRequire(import.meta.url);
@@ -102,7 +120,7 @@ export async function protobufModules(descriptors: Uint8Array): Promise<Map<stri
       path,
       format: false,
     });
-    modules.set(path, shareWriter(keepProtoHeader(text)));
+    modules.set(path, patched(text, path));
   }
   return modules;
 }

@@ -13,7 +13,7 @@ import { fileURLToPath } from "node:url";
 
 import { containerMemoryBytes } from "../agent/options/memory.js";
 import { systemClock } from "../common/system.js";
-import { parseJson } from "../common/text/parse-json.js";
+import { version } from "../gen/version.js";
 import { runCommandLine } from "./command-line.js";
 import type { ProcessContext } from "./process-context.js";
 import { standardOutput, stopBlocking } from "./proglog-node/log-output.js";
@@ -23,11 +23,6 @@ import { writeText } from "./terminal-text.js";
 
 const root = new URL("../../", import.meta.url);
 const lastOutputMs = 1000;
-
-function version(): string {
-  const text = readFileSync(new URL("package.json", root), "utf8");
-  return (parseJson(text) as { readonly version: string }).version;
-}
 
 /** Reads a line from the terminal. Empty if the terminal closes. */
 async function ask(question: string): Promise<string> {
@@ -69,7 +64,7 @@ const context: ProcessContext = {
   env: process.env,
   hostname: hostname(),
   memoryBytes: containerMemoryBytes(),
-  version: version(),
+  version,
   clock: systemClock,
   get logTarget() {
     // A node that fails also says why on standard error, and must not wait for a reader there.

@@ -5,12 +5,12 @@
  * This module runs on import. It loads the client only to talk to a cluster, so that `--help`,
  * usage errors and completions are fast.
  */
-import { fstatSync, readFileSync } from "node:fs";
+import { fstatSync } from "node:fs";
 import { hostname } from "node:os";
 import { isatty } from "node:tty";
 
 import { systemClock, systemRandom } from "../common/system.js";
-import { parseJson } from "../common/text/parse-json.js";
+import { version } from "../gen/version.js";
 import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
 import { runProglog } from "./proglog/command-line.js";
 import { errorLineOf } from "./proglog/error-line.js";
@@ -19,13 +19,6 @@ import type { ProglogContext } from "./proglog/process-context.js";
 import { standardOutput } from "./standard-output.js";
 import { closeLostTerminals } from "./terminal-hangup.js";
 import { clearLine, writeText } from "./terminal-text.js";
-
-const root = new URL("../../", import.meta.url);
-
-function version(): string {
-  const text = readFileSync(new URL("package.json", root), "utf8");
-  return (parseJson(text) as { readonly version: string }).version;
-}
 
 function complain(line: string): void {
   writeText(process.stderr, `proglog: ${line}\n`);
@@ -39,7 +32,7 @@ let isCommand = false;
 
 const context: ProglogContext = {
   env: process.env,
-  version: version(),
+  version,
   hostname: hostname(),
   clock: systemClock,
   random: systemRandom,

@@ -130,7 +130,7 @@ function Page({ status }: { readonly status: ClusterStatus | undefined }): VNode
   const key = path.join("/");
   if (name === undefined) {
     if (section === undefined || section === "logs" || section === "topics")
-      return <Overview logs={logs} />;
+      return <Overview logs={logs} status={status} />;
     if (section === "queues") return <QueuesPage logs={all} />;
     if (section === "schedules") return <AllSchedules />;
     if (section === "groups") return <GroupsPage logs={all} />;

@@ -3,7 +3,7 @@ name: proglog
 description: A replicated commit log, kept identical on every node by Raft.
 type: application
 # The version of the chart. appVersion is the version of the package, and the default image tag.
-version: 0.11.0
-appVersion: "0.11.0"
+version: 0.12.0
+appVersion: "0.12.0"
 kubeVersion: ">=1.27.0-0"
 keywords: [raft, commit-log, replicated-log]

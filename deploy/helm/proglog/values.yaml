@@ -1,6 +1,9 @@
 # Values of the chart. docs/operate/kubernetes.md explains how to use them. Unknown values are refused
 # (values.schema.json).
 
+# Only for the `condition` of a parent chart. This chart doesn't read it.
+enabled: true
+
 # Number of nodes. 3 nodes survive the loss of one, 5 the loss of two. An even number is no safer
 # than the odd number below it. Remove members before you lower it (docs/operate/kubernetes.md).
 replicas: 3
@@ -10,7 +13,11 @@ image:
   repository: proglog
   # If empty, the appVersion of the chart.
   tag: ""
+  # Pins the image, as sha256:...
+  digest: ""
   pullPolicy: IfNotPresent
+# A parent chart's global.imagePullSecrets are added. Its global.imageRegistry applies unless the
+# repository names a registry.
 imagePullSecrets: []
 
 nameOverride: ""
@@ -27,6 +34,9 @@ options:
 # More environment variables for nodes and gateways, in the form of a container's `env`. Examples
 # are NODE_OPTIONS and OTEL_TRACES_SAMPLER. Names that start with PROGLOG_ are refused: use options.
 extraEnv: []
+# More volumes for nodes and gateways, in the form of a pod's `volumes` and `volumeMounts`.
+extraVolumes: []
+extraVolumeMounts: []
 
 # Name of a Secret with the access file of the nodes under the key access.yaml, and a token that may
 # read under the key token (docs/operate/security.md). Without it, everyone who can reach the ports may do
@@ -77,6 +87,14 @@ bucket:
 # the loss of all volumes doesn't start a new, empty one.
 formation:
   enabled: true
+  # Of the init container. If empty, it requests 50m and 64Mi, and may use 128Mi.
+  resources: {}
+
+# The pod of `helm test`.
+test:
+  # If empty, it requests 50m and 64Mi, and may use 256Mi.
+  resources: {}
+  podAnnotations: {}
 
 persistence:
   size: 10Gi
@@ -101,8 +119,9 @@ service:
   type: ClusterIP
   annotations: {}
 
-# How many pods may be evicted at once. A number that would leave no quorum is refused. With fewer
-# than three voters there's no budget, because it would forbid every eviction.
+# How many nodes may be evicted at once. A number that would leave no quorum is refused. With fewer
+# than three voters there's no budget, because it would forbid every eviction. Two or more gateways
+# are evicted one at a time.
 podDisruptionBudget:
   enabled: true
   maxUnavailable: 1
@@ -144,8 +163,19 @@ probes:
     timeoutSeconds: 5
     failureThreshold: 2
 
+# Labels of all objects, except the volumes' claims.
+commonLabels: {}
 podLabels: {}
+# Of nodes and gateways.
 podAnnotations: {}
+
+# Each replaces the chart's own settings, unless it's empty. By default, pods meet the Pod Security
+# level restricted, and run as user 1000. On OpenShift, they run as the user that it assigns.
+podSecurityContext: {}
+containerSecurityContext: {}
+
+# Where all pods run. A podAntiAffinity in affinity replaces antiAffinity.
+affinity: {}
 nodeSelector: {}
 tolerations: []
 topologySpreadConstraints: []
@@ -165,6 +195,12 @@ gateway:
   # The name of an existing service account. If empty, gateways use that of the nodes, unless it
   # gives access to a bucket.
   serviceAccountName: ""
+  # Each replaces the setting of the same name above, unless it's empty.
+  affinity: {}
+  nodeSelector: {}
+  tolerations: []
+  topologySpreadConstraints: []
+  priorityClassName: ""
   resources:
     requests:
       cpu: 100m

@@ -50,8 +50,9 @@ async function run(resolved: ResolvedOptions, context: ProcessContext): Promise<
 
 function asService(node: RunningNode): Started {
   const { id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory } = node;
+  const fields = { nodeId: id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory };
   return {
-    fields: { nodeId: id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory },
+    fields: { ...fields, timeZoneRules: process.versions["tz"] },
     close: async () => node.close(),
     closeFault: () => node.backupFault,
     failed: node.failed,

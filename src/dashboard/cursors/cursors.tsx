@@ -120,7 +120,10 @@ function Holders({ holder, consumers }: CursorDescription): VNode {
       <summary>{counted(consumers.length, "consumer")}</summary>
       {consumers.map((one) => (
         <div>
-          {visible(one.holder)} <span class="sub">lag {count(one.lag)}</span>
+          {visible(one.holder)}{" "}
+          <span class="sub">
+            {counted(one.shardCount, "shard")}, lag {count(one.lag)}
+          </span>
         </div>
       ))}
     </details>

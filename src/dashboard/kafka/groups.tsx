@@ -81,7 +81,7 @@ export function GroupList(props: {
         idOf={({ name }) => name}
         textOf={({ name, topics }) => [name, ...topics.map(({ topic }) => topic)].join(" ")}
         order="Status"
-        empty="There are no groups. A group appears when a Kafka consumer joins it."
+        empty="Kafka's clients have no groups. Groups with shared: true are under Cursors."
       />
     </>
   );

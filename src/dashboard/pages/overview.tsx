@@ -5,6 +5,7 @@
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 
+import type { ClusterStatus } from "../../common/api/cluster-status.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import { Concerns, Facts, Heading, LoadStatus } from "../components/basics.js";
 import { BucketFindings } from "../bucket/bucket.js";
@@ -12,6 +13,7 @@ import { Plot } from "../components/plot.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
 import { linkTo } from "../data/address.js";
+import { healthOf } from "../data/cluster-health.js";
 import { logRows, severityOf } from "../data/concerns.js";
 import type { LogRow } from "../data/concerns.js";
 import { count, counted, known, recordCount, recordsTitle, short, size } from "../data/format.js";
@@ -74,7 +76,13 @@ function Reader({ cursor }: { readonly cursor: CursorDescription }): VNode {
 }
 
 /** The first page. */
-export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode {
+export function Overview({
+  logs,
+  status,
+}: {
+  readonly logs: Polled<RatedLogs>;
+  readonly status: ClusterStatus | undefined;
+}): VNode {
   // The cursors wait for the logs, so that they don't delay the first rows.
   const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>(["cursors"]), {
     isPaused: logs.value === undefined,
@@ -84,7 +92,10 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
     () => logs.value && logRows(logs.value.logs, cursors.value, queues.value),
     [logs.value, cursors.value, queues.value],
   );
-  const troubled = cursors.value && rows?.filter(({ concerns }) => concerns.length > 0).length;
+  // While the cluster refuses writes, every log is affected.
+  const isStopped = status !== undefined && healthOf(status).tone === "bad";
+  const troubled =
+    cursors.value && rows?.filter(({ concerns }) => isStopped || concerns.length > 0).length;
   const lag = cursors.value && sumOf(cursors.value, (cursor) => cursor.lag);
   const hasHoles = rows?.some((row) => row.hasHoles) === true;
   const dead = queues.value && sumOf(queues.value, (queue) => queue.dead);
@@ -103,7 +114,11 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
             ["Logs", known(rows?.length, count)],
             [recordsTitle(hasHoles), known(rows && sumOf(rows, recordsOf), count)],
             ["Size", known(rows && sumOf(rows, ({ bytes }) => bytes), size)],
-            ["Need attention", known(troubled, count), Boolean(troubled) && "warn"],
+            [
+              "Need attention",
+              known(troubled, count),
+              isStopped ? "bad" : Boolean(troubled) && "warn",
+            ],
             ["Total lag", known(lag, count)],
             ["Dead jobs", queues.value ? deadCount(queues.value) : "–", Boolean(dead) && "bad"],
           ]}

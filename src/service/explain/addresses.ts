@@ -53,14 +53,16 @@ function shared({ current }: MemberAddress, all: readonly MemberAddress[]): Find
   const other = all.find((one) => one.current.rpcAddr === rpcAddr && one.current.id !== id);
   // One finding for each pair of members is enough.
   if (other === undefined || other.current.id < id) return [];
+  const both =
+    other.current.name === name
+      ? `${name} (${id}) and ${name} (${other.current.id})`
+      : `${name} and ${other.current.name}`;
   return [
     {
       code: "address-doubtful",
       severity: "warning",
       member: { id, name },
-      detail:
-        `${name} and ${other.current.name} both have the address ${rpcAddr}, but only one node ` +
-        "can be there.",
+      detail: `${both} both have the address ${rpcAddr}, but only one node can be there.`,
       action:
         "Remove the member that is gone, by its id. A new node at its address counts as a " +
         "different member.",

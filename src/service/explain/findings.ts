@@ -6,6 +6,7 @@
  * node. Each finding says what is going on, which member it's about, and what to do.
  */
 import { lossAdvice } from "../../common/api/damage.js";
+import { memberLabel } from "../../common/api/member-label.js";
 import { quorumCount } from "../../raft/index.js";
 import type { RaftStatus } from "../../raft/index.js";
 import type { FailingTask } from "../../replica/background.js";
@@ -393,11 +394,17 @@ function explainCommit({ raft, status, commits, timeouts }: ExplainFacts): Findi
   ];
 }
 
+/** How a command names a member. A replacement often has the old member's name. */
+function argumentFor({ id, name }: NamedMember, { members }: ClusterStatus): string {
+  return members.some((other) => other.name === name && other.id !== id) ? id : name;
+}
+
 /** The state of a member, as far as this node can know it. */
 function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
   const { status, raft } = facts;
-  const { id, name } = member;
-  const named: NamedMember = { id, name };
+  const { id } = member;
+  const named: NamedMember = { id, name: member.name };
+  const name = memberLabel(member, status.members);
   const isLeader = raft.role === "leader";
   const findings: Finding[] = [];
   // Without a leader, only voters talk to each other. With a leader, only the leader hears from
@@ -412,10 +419,11 @@ function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
     const kind = member.voter ? "voter" : member.isStandby === true ? "standby" : "learner";
     const who = `${name}, a ${kind} at ${member.rpcAddr}`;
     const silence = `${who}, is silent: ${status.node.name} ${heard}.`;
+    const argument = argumentFor(member, status);
     const removal =
       status.leader === null
         ? "Members can only be removed while there is a leader."
-        : `If it's permanently lost, remove it: proglog members remove ${name}.`;
+        : `If it's permanently lost, remove it: proglog members remove ${argument}.`;
     findings.push({
       code: "member-silent",
       severity: "warning",
@@ -470,18 +478,20 @@ function waitsForStandby({ cleaning }: ExplainFacts): string {
   );
 }
 
-function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): Finding {
+function explainLearner(facts: ExplainFacts, learner: MemberStatus): Finding {
   const { votersMax, raft, status } = facts;
+  const { id, name, lag } = learner;
+  const promotion = `proglog members promote ${argumentFor(learner, status)}`;
   const { length } = raft.configuration.voters;
   const silent = status.members.find(({ voter, alive }) => voter && !alive);
   const replaceAdvice =
     silent &&
-    `If the silent voter ${silent.name} is permanently lost, remove it, and this learner takes ` +
-      `its place: proglog members remove ${silent.name}.`;
+    `If the silent voter ${memberLabel(silent, status.members)} is permanently lost, remove it, ` +
+      `and this learner takes its place: proglog members remove ${argumentFor(silent, status)}.`;
   const sentences: Readonly<Record<PromotionBlock, readonly [detail: string, action: string]>> = {
     standby: [
       "it was demoted by hand, and stays a learner until someone promotes it",
-      `Nothing to do: it is a standby. proglog members promote ${name} makes it a voter again.`,
+      `Nothing to do: it is a standby. ${promotion} makes it a voter again.`,
     ],
     "enough-voters": [
       `there are ${counted(length, "voter")}, and --voters is ${String(votersMax)}`,
@@ -496,7 +506,7 @@ function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): F
       `${String(length + 1)} voters would survive no more failures than ${String(length)}`,
       replaceAdvice ??
         "Nothing to do: it serves reads. When a second learner has caught up, both become " +
-          `voters. To promote this one by hand, run proglog members promote ${name}.`,
+          `voters. To promote this one by hand, run ${promotion}.`,
     ],
     soon: ["it is about to be promoted", "Wait."],
   };
@@ -506,7 +516,7 @@ function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): F
     severity: "info",
     member: { id, name },
     action,
-    detail: `${name} is a learner and doesn't vote: ${why}.`,
+    detail: `${memberLabel(learner, status.members)} is a learner and doesn't vote: ${why}.`,
   };
 }
 

@@ -202,13 +202,15 @@ function explainCursors({ readers }: ReaderFacts): Finding[] {
   const overtaken = worstFirst(having("deleted"), "deleted");
   const behind = worstFirst(having("behind"), "lag");
   return [
-    ...warning("unread-deleted", overtaken, ({ log }) => [
+    ...warning("unread-deleted", overtaken, ({ log, name, isShared }) => [
       `Retention has deleted ${total(overtaken, "deleted", "record")} that ` +
         `${readerNames(overtaken)} hadn't reached.`,
       log === undefined
         ? "Start the group, or move it with proglog groups reset. Increase the topic's retention."
-        : "Move such a cursor with proglog cursors set NAME earliest --reset, or delete it. " +
-          "Increase the log's retention.",
+        : // A reset would also rewind the keys of a shared cursor that are up to date.
+          `To skip them, run proglog cursors set ${name} earliest --log ${log}` +
+          (isShared === true ? "" : " --reset") +
+          ". Or delete the cursor. Increase the log's retention.",
     ]),
     ...warning("reader-behind", behind, ({ log, lag }) => [
       `Up to ${counted(lag, "record")} are waiting for ${readerNames(behind)}.`,

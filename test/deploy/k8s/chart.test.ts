@@ -104,6 +104,19 @@ const valueSets: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
       { maxSkew: 1, topologyKey: "zone", whenUnsatisfiable: "ScheduleAnyway" },
     ],
     priorityClassName: "high",
+    affinity: {
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: {
+          nodeSelectorTerms: [{ matchExpressions: [{ key: "pool", operator: "Exists" }] }],
+        },
+      },
+    },
+    commonLabels: { owner: "shop" },
+    extraVolumes: [{ name: "authority", secret: { secretName: "authority" } }],
+    extraVolumeMounts: [{ name: "authority", mountPath: "/authority" }],
+    "formation.resources": { limits: { cpu: 1, memory: "128Mi" } },
+    test: { resources: { limits: { cpu: 1, memory: "256Mi" } }, podAnnotations: { a: "b" } },
+    "gateway.nodeSelector": { disk: "none" },
     "serviceAccount.annotations": { a: "b" },
     "gateway.enabled": true,
     "gateway.service": { type: "LoadBalancer", annotations: { a: "b" } },
@@ -155,6 +168,8 @@ const valueSets: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     extraEnv: null,
     updateStrategy: null,
     quorumWaitSeconds: null,
+    ...{ enabled: null, test: null, commonLabels: null, affinity: null, extraVolumes: null },
+    ...{ extraVolumeMounts: null, podSecurityContext: null, containerSecurityContext: null },
   },
 };
 
@@ -223,8 +238,8 @@ describe.each(Object.keys(valueSets))("rendered with %s", (name) => {
       expect(metadata.labels).toMatchObject({
         "app.kubernetes.io/instance": "log",
         "app.kubernetes.io/managed-by": "Helm",
-        "app.kubernetes.io/version": "0.11.0",
-        "helm.sh/chart": "proglog-0.11.0",
+        "app.kubernetes.io/version": "0.12.0",
+        "helm.sh/chart": "proglog-0.12.0",
       });
     }
   });

@@ -33,9 +33,10 @@ export async function render(
   release: string,
   values: Readonly<Record<string, unknown>> = {},
   version = kubernetesVersion,
+  { chart = chartDirectory, flags = [] as readonly string[] } = {},
 ): Promise<Manifest[]> {
   const where = ["--namespace", "default", "--kube-version", version];
-  const words = ["template", release, chartDirectory, ...where, ...valueFlags(values)];
+  const words = ["template", release, chart, ...where, ...flags, ...valueFlags(values)];
   const { code, output, complaint } = await helm(...words);
   if (code !== 0) throw new Error(`helm ${words.join(" ")}: ${complaint}`);
   return parseAllDocuments(output).flatMap((document) => {

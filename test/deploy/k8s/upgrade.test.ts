@@ -46,6 +46,7 @@ describe.each([
   ["0.2.0", "proglog:0.1.0"],
   ["0.3.0", "proglog:0.3.0"],
   ["0.4.0", "proglog:0.4.0"],
+  ["0.11.0", "proglog:0.11.0"],
 ])("a release with the chart of %s", (version, image) => {
   test("upgrades with its old values, keeps its volumes, and can go back", async () => {
     const values = { "gateway.enabled": true, "networkPolicy.enabled": true, accessSecret: "a" };
@@ -54,7 +55,7 @@ describe.each([
     const claims = await namespace.list("persistentvolumeclaims");
     await namespace.upgrade({ "monitoring.dashboard.enabled": true });
     await namespace.untilRolledOut();
-    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.11.0"));
+    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.12.0"));
     expect(await namespace.list("persistentvolumeclaims")).toEqual(claims);
     expect(await namespace.list("networkpolicies")).toHaveLength(2);
     const { metadata } = await namespace.get(`configmaps/${setName}-dashboard`);
@@ -82,7 +83,7 @@ describe("while a pod is down", () => {
     await until("the first pod to be back", async () =>
       (await namespace.statefulSet()).status.availableReplicas === 3 ? true : undefined,
     );
-    expect(await imagesOf(release)).toEqual(["proglog:next", "proglog:0.11.0", "proglog:0.11.0"]);
+    expect(await imagesOf(release)).toEqual(["proglog:next", "proglog:0.12.0", "proglog:0.12.0"]);
     await namespace.upgrade(resume);
     await namespace.untilRolledOut();
     expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));

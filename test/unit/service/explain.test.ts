@@ -296,6 +296,13 @@ describe("addresses", () => {
       ({ code, severity, member }) => `${severity} ${code} ${member?.name ?? ""}`,
     );
 
+  test("tell a member and its replacement apart, although they have one name", () => {
+    const twins = ["old", "new"].map((id) => ({ id, name: "n1", rpcAddr: "10.0.0.1:1" }));
+    const addresses = twins.map((one) => ({ listed: one, current: one, isResolved: true }));
+    const [finding] = explainAddresses(addresses as never, "self");
+    expect(finding?.detail).toMatch(/^n1 \(new\) and n1 \(old\) both have/);
+  });
+
   test("are fine if all of them are on one host, or each on its own", () => {
     expect(judged(at("a", "127.0.0.1:1"), at("b", "127.0.0.1:2"))).toEqual([]);
     expect(judged(at("a", "10.0.0.1:1"), at("b", "10.0.0.2:1"))).toEqual([]);

@@ -34,7 +34,13 @@ backupKeepMs: backupKeepMs
 {{- end }}
 {{- end }}
 {{- if include "proglog.bucketCaSecret" . }}
-- name: NODE_EXTRA_CA_CERTS
+{{- /* A node reads both variables, and a container can have each only once. */}}
+{{- $free := list "NODE_EXTRA_CA_CERTS" "AWS_CA_BUNDLE" }}
+{{- range .Values.extraEnv }}{{ $free = without $free .name }}{{ end }}
+{{- if not $free }}
+{{- fail "bucket.caSecret needs NODE_EXTRA_CA_CERTS or AWS_CA_BUNDLE, but extraEnv sets both" }}
+{{- end }}
+- name: {{ first $free }}
   value: /bucket/ca.crt
 {{- end }}
 {{- end -}}

@@ -3,9 +3,9 @@ Every value that is newer than release 0.1.0 may be missing, because `helm upgra
 doesn't add the defaults of a newer chart. The templates repeat the defaults of these values.
 */}}
 
-{{/* Name of the chart, or nameOverride. */}}
+{{/* Name of the chart, or nameOverride. A parent chart's alias may have capitals. */}}
 {{- define "proglog.name" -}}
-{{- default .Chart.Name .Values.nameOverride | trunc 40 | trimSuffix "-" -}}
+{{- default .Chart.Name .Values.nameOverride | lower | replace "_" "-" | trunc 40 | trimSuffix "-" -}}
 {{- end -}}
 
 {{/* Name of all objects. With the longest suffix it still fits into a label of 63 characters. */}}
@@ -36,8 +36,15 @@ doesn't add the defaults of a newer chart. The templates repeat the defaults of 
 {{- end -}}
 {{- end -}}
 
+{{/* A parent chart's registry applies unless the repository names one. */}}
 {{- define "proglog.image" -}}
-{{- printf "%s:%s" .Values.image.repository (default .Chart.AppVersion .Values.image.tag) -}}
+{{- $image := .Values.image -}}
+{{- $registry := (default dict .Values.global).imageRegistry -}}
+{{- if and $registry (not (regexMatch "^(localhost|[^/]*[.:][^/]*)/" $image.repository)) -}}
+{{- trimSuffix "/" $registry }}/
+{{- end -}}
+{{- $image.repository }}:{{ default .Chart.AppVersion $image.tag -}}
+{{- with $image.digest }}@{{ . }}{{ end -}}
 {{- end -}}
 
 {{/* Labels for selectors. They never change for a release. Takes (list root component). */}}
@@ -53,7 +60,7 @@ app.kubernetes.io/component: {{ index . 1 }}
 {{- $root := index . 0 -}}
 {{ include "proglog.selectorLabels" . }}
 app.kubernetes.io/version: {{ $root.Chart.AppVersion | quote }}
-{{- with $root.Values.podLabels }}
+{{- with merge dict (default dict $root.Values.podLabels) (default dict $root.Values.commonLabels) }}
 {{ toYaml . }}
 {{- end }}
 {{- end -}}
@@ -65,6 +72,9 @@ helm.sh/chart: {{ printf "%s-%s" $root.Chart.Name $root.Chart.Version | replace 
 {{ include "proglog.selectorLabels" . }}
 app.kubernetes.io/version: {{ $root.Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ $root.Release.Service }}
+{{- with $root.Values.commonLabels }}
+{{ toYaml . }}
+{{- end }}
 {{- end -}}
 
 {{/*
@@ -221,23 +231,6 @@ plain is the protocol without TLS.
 {{- ternary "https" (index . 1) (eq (include "proglog.requiresTls" (index . 0)) "true") -}}
 {{- end -}}
 
-{{- define "proglog.podSecurity" -}}
-runAsNonRoot: true
-runAsUser: 1000
-runAsGroup: 1000
-fsGroup: 1000
-fsGroupChangePolicy: OnRootMismatch
-seccompProfile:
-  type: RuntimeDefault
-{{- end -}}
-
-{{- define "proglog.containerSecurity" -}}
-allowPrivilegeEscalation: false
-readOnlyRootFilesystem: true
-capabilities:
-  drop: [ALL]
-{{- end -}}
-
 {{- define "proglog.identityEnv" -}}
 - name: POD_NAME
   valueFrom:
@@ -271,52 +264,4 @@ readinessProbe:
     path: /readyz
     port: http
   {{- toYaml .Values.probes.readiness | nindent 2 }}
-{{- end -}}
-
-{{/* Which hosts and zones the pods run in. Takes (list root component). */}}
-{{- define "proglog.placement" -}}
-{{- $root := index . 0 -}}
-{{- with $root.Values.antiAffinity }}
-{{- if ne .mode "none" }}
-affinity:
-  podAntiAffinity:
-    {{- if eq .mode "required" }}
-    requiredDuringSchedulingIgnoredDuringExecution:
-      - topologyKey: {{ .topologyKey }}
-        labelSelector:
-          matchLabels:
-            {{- include "proglog.selectorLabels" $ | nindent 12 }}
-    {{- end }}
-    preferredDuringSchedulingIgnoredDuringExecution:
-      {{- if ne .mode "required" }}
-      - weight: 100
-        podAffinityTerm:
-          topologyKey: {{ .topologyKey }}
-          labelSelector:
-            matchLabels:
-              {{- include "proglog.selectorLabels" $ | nindent 14 }}
-      {{- end }}
-      - weight: 50
-        podAffinityTerm:
-          topologyKey: topology.kubernetes.io/zone
-          labelSelector:
-            matchLabels:
-              {{- include "proglog.selectorLabels" $ | nindent 14 }}
-{{- end }}
-{{- end }}
-{{- with $root.Values.nodeSelector }}
-nodeSelector:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with $root.Values.tolerations }}
-tolerations:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with $root.Values.topologySpreadConstraints }}
-topologySpreadConstraints:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with $root.Values.priorityClassName }}
-priorityClassName: {{ . }}
-{{- end }}
 {{- end -}}

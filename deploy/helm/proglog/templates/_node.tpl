@@ -17,16 +17,8 @@ metadata:
     {{- end }}
 spec:
   serviceAccountName: {{ include "proglog.serviceAccountName" . }}
-  automountServiceAccountToken: false
-  enableServiceLinks: false
   terminationGracePeriodSeconds: {{ add (include "proglog.gracePeriod" .) $longerSeconds }}
-  {{- with .Values.imagePullSecrets }}
-  imagePullSecrets:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  securityContext:
-    {{- include "proglog.podSecurity" . | nindent 4 }}
-  {{- include "proglog.placement" (list . "node") | trim | nindent 2 }}
+  {{- include "proglog.podSettings" (list . "node") | nindent 2 }}
   initContainers:
     - name: formation
       image: {{ include "proglog.image" . }}
@@ -63,11 +55,7 @@ spec:
       securityContext:
         {{- include "proglog.containerSecurity" . | nindent 8 }}
       resources:
-        requests:
-          cpu: 50m
-          memory: 64Mi
-        limits:
-          memory: 128Mi
+        {{- include "proglog.briefResources" (list .Values.formation "128Mi") | nindent 8 }}
       volumeMounts:
         - name: data
           mountPath: /data
@@ -145,8 +133,7 @@ spec:
         - name: stop
           mountPath: /stop
           readOnly: true
-        {{- include "proglog.accessMount" . | trim | nindent 8 }}
-        {{- include "proglog.tlsMount" . | trim | nindent 8 }}
+        {{- include "proglog.serverMounts" . | trim | nindent 8 }}
         {{- include "proglog.bucketMount" . | trim | nindent 8 }}
   volumes:
     - name: formation
@@ -155,10 +142,11 @@ spec:
     - name: stop
       configMap:
         name: {{ include "proglog.fullname" . }}-stop
+    # The cluster autoscaler keeps the host of a pod whose emptyDir is on disk.
     - name: run
       emptyDir:
+        medium: Memory
         sizeLimit: 1Mi
-    {{- include "proglog.accessVolume" . | trim | nindent 4 }}
-    {{- include "proglog.tlsVolume" . | trim | nindent 4 }}
+    {{- include "proglog.serverVolumes" . | trim | nindent 4 }}
     {{- include "proglog.bucketVolume" . | trim | nindent 4 }}
 {{- end -}}

@@ -21,16 +21,8 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ include "proglog.clientAccountName" . }}
-      automountServiceAccountToken: false
-      enableServiceLinks: false
       terminationGracePeriodSeconds: {{ include "proglog.gracePeriod" . }}
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      securityContext:
-        {{- include "proglog.podSecurity" . | nindent 8 }}
-      {{- include "proglog.placement" (list . "gateway") | trim | nindent 6 }}
+      {{- include "proglog.podSettings" (list . "gateway") | nindent 6 }}
       containers:
         - name: gateway
           image: {{ include "proglog.image" . }}
@@ -57,14 +49,14 @@ spec:
             {{- include "proglog.containerSecurity" . | nindent 12 }}
           resources:
             {{- toYaml .Values.gateway.resources | nindent 12 }}
-          {{- if or .Values.accessSecret (include "proglog.tlsSecret" .) }}
+          {{- with include "proglog.serverMounts" . | trim }}
           volumeMounts:
-            {{- include "proglog.accessMount" . | trim | nindent 12 }}
-            {{- include "proglog.tlsMount" . | trim | nindent 12 }}
-      volumes:
-        {{- include "proglog.accessVolume" . | trim | nindent 8 }}
-        {{- include "proglog.tlsVolume" . | trim | nindent 8 }}
+            {{- . | nindent 12 }}
           {{- end }}
+      {{- with include "proglog.serverVolumes" . | trim }}
+      volumes:
+        {{- . | nindent 8 }}
+      {{- end }}
 ---
 apiVersion: v1
 kind: Service

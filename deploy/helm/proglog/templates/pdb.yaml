@@ -20,4 +20,20 @@ spec:
     matchLabels:
       {{- include "proglog.selectorLabels" (list . "node") | nindent 6 }}
 {{- end }}
+{{- if and .Values.gateway.enabled (gt (int .Values.gateway.replicas) 1) }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ include "proglog.fullname" . }}-gateway
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "proglog.labels" (list . "gateway") | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      {{- include "proglog.selectorLabels" (list . "gateway") | nindent 6 }}
+{{- end }}
 {{- end }}

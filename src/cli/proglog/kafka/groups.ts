@@ -60,7 +60,18 @@ function planOf(split: SplitArguments): RunCommand {
   if ("to" in split && action !== "reset") throw new UsageError("Only groups reset takes --to.");
   if (action === "list") {
     if (name !== undefined) throw new UsageError("groups list takes no name; use groups show.");
-    return printCommand(isJson, async (calls) => calls.groups(topic), listLines);
+    return printCommand(
+      isJson,
+      async (calls, { context }) => {
+        const groups = await calls.groups(topic);
+        if (groups.length === 0 && !isJson)
+          context.complain(
+            "These are Kafka's groups. For shared cursors, run proglog cursors --all.",
+          );
+        return groups;
+      },
+      listLines,
+    );
   }
   if (name === undefined) throw new UsageError(`groups ${action} needs the name of a group.`);
   if (action === "show") {

@@ -12,7 +12,8 @@ import { escapeLine } from "../queues/lines.js";
 /** The usual remedies for these codes are about logs and cursors. */
 const remedies = {
   "unknown-log": "Run proglog topics to see them.",
-  "unknown-cursor": "Run proglog groups to see them.",
+  "unknown-cursor":
+    "Run proglog groups to see them. For shared cursors, run proglog cursors --all.",
   "cursor-taken": "Run proglog groups show to see the members.",
 };
 

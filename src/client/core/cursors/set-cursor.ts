@@ -2,7 +2,7 @@
  * Moves a cursor to an offset, a time, the start or the end, for `setCursor`. The client finds the
  * offset itself, so this works with servers of every release.
  */
-import type { CursorDescription } from "../../../common/api/log-description.js";
+import type { CursorDescription, CursorRequest } from "../../../common/api/log-description.js";
 import { ProglogError } from "../../../common/errors.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
@@ -38,6 +38,17 @@ export async function setCursor(
   // Offset 0 stands for the oldest record, and stays there while retention deletes records.
   const offset = isOffset || to === "latest" || found > startOffset ? found : 0;
   const put = { type: "put", ...place, name, offset, reset } as const;
+  const cursor = await send(log, put, limits);
+  // For a cursor that retention has overtaken, the oldest record lies ahead.
+  if (isOffset || reset || cursor.deleted === undefined) return cursor;
+  return send(log, { ...put, offset: cursor.offset + cursor.deleted }, limits);
+}
+
+async function send(
+  log: LogLookup,
+  put: CursorRequest,
+  limits: Deadline,
+): Promise<CursorDescription> {
   return log.calls.ask("changeCursor", put, limits).catch((cause: unknown) => {
     if (!hasCode(cause, "cursor-taken")) throw cause;
     const { fields, outcome } = cause;

@@ -44,7 +44,8 @@ import {
 } from "./queue-checks.js";
 import type { DeadFilter, JobFilter, QueueOptions, Settings } from "./queue-checks.js";
 import { checkSameJob, Results } from "./results.js";
-import { processOf, report, Worker } from "./worker.js";
+import { errorReporter } from "./worker-errors.js";
+import { processOf, Worker } from "./worker.js";
 import type { JobRecords, RunningWorker, WorkerParts, WorkOptions } from "./worker.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 import { JobProducer } from "./job-producer.js";
@@ -343,11 +344,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   #reportUnusedOptions(options: WorkOptions<never>): void {
     const detail = this.#unusedOptions();
     if (detail === undefined) return;
-    report<never>(
-      this.#context,
-      options,
-      new ProglogError("invalid-request", detail, { outcome: null }),
-    );
+    const report = errorReporter(this.#context, this.#log.calls.parts.clock, options.onError);
+    report(new ProglogError("invalid-request", detail, { outcome: null }));
   }
 
   /**

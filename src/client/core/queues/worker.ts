@@ -15,13 +15,13 @@
 import { CallAbort, onAbort, signalOf } from "../../../common/abort.js";
 import type { InQueue, JobRecord } from "../../../common/api/queues/queues.js";
 import { checkHolder, checkRange } from "../../../common/api/queues/queues.js";
-import { callSafely, nextTurn, printError } from "../../../common/callbacks.js";
+import { nextTurn } from "../../../common/callbacks.js";
 import { sleep } from "../../../common/clock.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import type { Calls, OpenCall } from "../calls.js";
-import { contextText, errorIn } from "../error-context.js";
+import { errorIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
-import { hasCode, invalid } from "../errors.js";
+import { invalid } from "../errors.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
@@ -30,6 +30,7 @@ import type { Batch } from "./job-fetcher.js";
 import { JobFetcher } from "./job-fetcher.js";
 import type { AnyJob } from "./job.js";
 import { HeldJob } from "./job.js";
+import { errorReporter, isOutage } from "./worker-errors.js";
 import { Leases } from "./leases.js";
 import { blockMsMax, Prefetch } from "./prefetch.js";
 import { isTransient } from "./worker-calls.js";
@@ -49,8 +50,9 @@ export interface WorkOptions<Job = AnyJob> {
   readonly name?: string | undefined;
   /**
    * Called with the error and the job when an attempt fails or a lease is lost. Called without a
-   * job if the cluster is unreachable or an error has stopped the worker. Default: `console.error`.
-   * If it throws or rejects, the worker prints that error and continues.
+   * job if the cluster is unreachable or an error has stopped the worker. Default: `console.error`,
+   * with one line for all jobs that an outage hits at once. If it throws or rejects,
+   * the worker prints that error and continues.
    */
   readonly onError?: ((error: unknown, job?: Job) => void) | undefined;
   /** Closes the worker, as `close()` does. */
@@ -138,14 +140,6 @@ const times = {
 };
 /** The number of leases at which a worker takes no more jobs, until some are settled. */
 const leasesMax = 3000;
-const outageCodes = [
-  "unavailable",
-  "outcome-unknown",
-  "not-leader",
-  "no-leader",
-  "no-quorum",
-  "cannot-confirm",
-] as const;
 
 /** The parts of a worker that exist once its queue is found. */
 interface Joined<Job extends AnyJob> {
@@ -161,6 +155,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   readonly #clock: Clock;
   readonly #handler: (job: Job) => unknown;
   readonly #options: WorkOptions<Job>;
+  readonly #report: (error: unknown, job?: Job) => void;
   readonly #prefetch = new Prefetch();
   readonly #ended = new CallAbort();
   readonly #timers: Timer[] = [];
@@ -183,6 +178,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     this.#clock = parts.calls.parts.clock;
     this.#handler = handler;
     this.#options = { ...options };
+    this.#report = errorReporter(parts.context, this.#clock, options.onError);
     this.#concurrency = options.concurrency ?? 1;
     const open = parts.calls.begin();
     const forget = signal && onAbort(signal, () => void this.close());
@@ -245,7 +241,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
         if (!isTransient(error)) throw error;
         if (isFirst) this.#report(error);
         // Appends fail in an outage anyway. Any other trouble of the queue must not stop them.
-        if (!outageCodes.some((code) => hasCode(error, code))) this.#releaseAppends?.();
+        if (!isOutage(error)) this.#releaseAppends?.();
         await sleep(clock, times.againMs, signal);
       }
     }
@@ -440,10 +436,6 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     if (!this.#ended.signal.aborted) this.#timers.push(this.#clock.setTimer(delayMs, fire));
   }
 
-  readonly #report = (error: unknown, job?: Job): void => {
-    report(this.#parts.context, this.#options, error, job);
-  };
-
   /** Lets a test cluster's clock advance while the worker waits for a job, as for a consumer. */
   #beginIdleWait(): void {
     this.#endIdleWait?.();
@@ -457,26 +449,6 @@ function closingReason(): Error {
   return new DOMException("The worker is closed.", "AbortError");
 }
 
-/** Calls a worker's `onError`, or prints the error. With a job, it may be the handler's own. */
-export function report<Job extends AnyJob>(
-  context: Context,
-  { onError }: Pick<WorkOptions<Job>, "onError">,
-  cause: unknown,
-  job?: Job,
-): void {
-  const error = job === undefined ? errorIn(cause, context) : cause;
-  const print = (where: string, thrown: unknown): void =>
-    printError(`${where} (${contextText(context)})`, thrown);
-  if (onError === undefined) {
-    print(job === undefined ? "a worker" : `attempt ${job.attempt} of job ${job.offset}`, error);
-    return;
-  }
-  callSafely(
-    () => onError(error, job),
-    (thrown) => print("a worker's onError", thrown),
-  );
-}
-
 function checkWork(options: WorkOptions<never>): void {
   refuseUnknownOptions(options, [
     "concurrency",
@@ -487,7 +459,7 @@ function checkWork(options: WorkOptions<never>): void {
     "signal",
   ]);
   checkTimeout(options);
-  const { concurrency, name = "-", onError = report, backoff = report } = options;
+  const { concurrency, name = "-", onError = String, backoff = String } = options;
   checkRange("concurrency", concurrency, "Option concurrency");
   checkHolder(name, "Option name");
   if (typeof onError !== "function") throw invalid("Option onError must be a function.");

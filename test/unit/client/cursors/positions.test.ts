@@ -173,3 +173,30 @@ test("listings and metrics have the age of the oldest unread record", async () =
   );
   expect(values).toEqual(["90", "30", "0"]);
 });
+
+test("explain's remedy for an overtaken group skips the deleted records, and repeats none", async () => {
+  const { admin, log, join, hang, traffic, offsets, cursor } = await expiring();
+  const [hangs, works] = [join(), join()];
+  await traffic(2);
+  hang(hangs);
+  await traffic(30);
+  const { findings } = await admin.cluster.explain();
+  const { action } = findings.find(({ code }) => code === "unread-deleted") ?? {};
+  expect(action).toContain("run proglog cursors set trips earliest --log positions. Or");
+  const { deleted = 0, offset } = await cursor();
+  expect((await log.setCursor("trips", "earliest")).offset).toBeGreaterThanOrEqual(
+    offset + deleted,
+  );
+  await traffic(2);
+  const got = offsets();
+  expect([deleted > 0, new Set(got).size, works.refusals]).toEqual([true, got.length, []]);
+});
+
+test("explain names a consumer that hangs in its first batch on a log that expires", async () => {
+  const { admin, join, hang, traffic } = await expiring();
+  await traffic(1);
+  hang(join());
+  await traffic(65);
+  const { findings } = await admin.cluster.explain();
+  expect(findings.map(({ code }) => code)).toContain("consumer-stuck");
+});

@@ -1,4 +1,6 @@
 /** The functions of a program may fail or start over, and neither end nor freeze the process. */
+import { once } from "node:events";
+
 import { expect, onTestFinished, test } from "vitest";
 
 import { HttpClient } from "../../../../src/client/http.js";
@@ -61,4 +63,17 @@ test("a test's time moves although a timer always sets itself again", async () =
   again();
   await log.produce("a");
   expect(count).toBeLessThan(20_000);
+});
+
+test("an outage prints one line for all running jobs, and no stack for them", async () => {
+  const { cluster, log, queue } = await start({ leaseMs: 2000 });
+  const lines = printed();
+  await log.produceBatch(Array.from({ length: 50 }, String));
+  const aborted = async (signal: AbortSignal) => once(signal, "abort");
+  queue.work(async ({ signal }) => aborted(signal), { concurrency: 50 });
+  await cluster.until(async () => (await queue.status()).active === 50);
+  await cluster.nodes[0]?.crash();
+  await cluster.advance(13_000);
+  const ofJobs = lines.filter(([where]) => String(where).includes("of job"));
+  expect(ofJobs).toEqual([[expect.any(String), expect.stringContaining("More lease-lost errors")]]);
 });

@@ -6,21 +6,18 @@ metadata:
   name: {{ include "proglog.fullname" . }}-test
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "proglog.labels" (list . "test") | nindent 4 }}
+    {{- $labels := include "proglog.labels" (list . "test") | fromYaml }}
+    {{- merge $labels (default dict .Values.podLabels) | toYaml | nindent 4 }}
   annotations:
+    {{- with (default dict .Values.test).podAnnotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   restartPolicy: Never
   serviceAccountName: {{ include "proglog.clientAccountName" . }}
-  automountServiceAccountToken: false
-  enableServiceLinks: false
-  {{- with .Values.imagePullSecrets }}
-  imagePullSecrets:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  securityContext:
-    {{- include "proglog.podSecurity" . | nindent 4 }}
+  {{- include "proglog.podSettings" (list . "test") | nindent 2 }}
   containers:
     - name: read
       image: {{ include "proglog.image" . }}
@@ -40,11 +37,7 @@ spec:
       securityContext:
         {{- include "proglog.containerSecurity" . | nindent 8 }}
       resources:
-        requests:
-          cpu: 50m
-          memory: 64Mi
-        limits:
-          memory: 256Mi
+        {{- include "proglog.briefResources" (list .Values.test "256Mi") | nindent 8 }}
       {{- with include "proglog.tlsMount" . | trim }}
       volumeMounts:
         {{- . | nindent 8 }}
