@@ -186,7 +186,11 @@ export class StateMachine {
     this.#position = checkpoint.named?.position;
     const boundsOf = (log: number): Omit<LogState, "segments"> | undefined =>
       logs.has(log) ? logs.boundsOf(log) : undefined;
-    this.#cursors = new CursorTable(checkpoint, (log) => boundsOf(log)?.endOffset);
+    this.#cursors = new CursorTable(
+      checkpoint,
+      (log) => boundsOf(log)?.endOffset,
+      (log) => boundsOf(log)?.startOffset,
+    );
     this.#queues = new QueueTable(
       checkpoint,
       (log) => (this.#table.settingsOf(log)?.compact === true ? undefined : boundsOf(log)),

@@ -9,7 +9,7 @@
 import type { CursorDescription } from "../../common/api/log-description.js";
 import { formatFor } from "../../common/formats.js";
 import type { Replica } from "../../replica/replica.js";
-import { shareWith } from "../../state-machine/cursors/shares.js";
+import { isAtOldest, shareWith } from "../../state-machine/cursors/shares.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 
 /** The counts for a cursor at this offset, in a log with these ends. */
@@ -22,16 +22,14 @@ export function unreadAt(
 }
 
 /** The offset that callers see for a stored offset of this cursor. */
-export function shownOffset(
-  { logs, formats }: Replica,
-  row: CursorRow,
-  stored = row.offset,
-): number {
-  // An older leader would refuse a move from the shown offset. Kafka's groups have their own rule
-  // for an offset that is gone.
-  const isAtStart =
-    stored === 0 && formats.applied >= formatFor.cursorsAtStart && row.usedMs === undefined;
-  return isAtStart && logs.has(row.log) ? logs.boundsOf(row.log).startOffset : stored;
+export function shownOffset(replica: Replica, row: CursorRow, stored = row.offset): number {
+  return isAtOldest(row) ? oldestOf(replica, row) : stored;
+}
+
+/** What offset 0 stands for. An older leader would refuse a move from any other offset. */
+function oldestOf({ logs, formats }: Replica, { log }: CursorRow): number {
+  const isKnown = formats.applied >= formatFor.cursorsAtStart && logs.has(log);
+  return isKnown ? logs.boundsOf(log).startOffset : 0;
 }
 
 /** Where a cursor stands for callers, and what it has yet to read. */
@@ -45,8 +43,8 @@ export function positionOf(
   return { offset, ...(logs.has(row.log) ? unreadAt(offset, logs.boundsOf(row.log)) : { lag: 0 }) };
 }
 
-/** The `from` to store for a caller's move. */
+/** The `from` to store for a caller's move. A share's own offset is 0 until its first commit. */
 export function storedFrom(replica: Replica, row: CursorRow, from: number, epoch: number): number {
-  const { offset } = shareWith(row, epoch) ?? row;
-  return offset === 0 && from <= shownOffset(replica, row, 0) ? 0 : from;
+  const isFirst = shareWith(row, epoch)?.offset === 0 || isAtOldest(row);
+  return isFirst && from <= oldestOf(replica, row) ? 0 : from;
 }

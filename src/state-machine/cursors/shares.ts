@@ -56,6 +56,12 @@ export function shortShares({ shares = [] }: CursorRow): ShareRow[] {
   return shares.filter(({ shards }, nth) => shards.length < (quotas[nth] ?? 0));
 }
 
+/** True if a trade would give this share's consumer its whole quota. */
+export function isQuotaFree({ shares = [] }: CursorRow, share: ShareRow): boolean {
+  const quota = quotasOf(shares)[shares.indexOf(share)] ?? 0;
+  return share.shards.length + shardCount - countIn(shares) >= quota;
+}
+
 /** True if the consumer should trade this share. */
 export function isOutdated(row: CursorRow, share: ShareRow): boolean {
   const { shares = [] } = row;
@@ -92,13 +98,23 @@ export function withShareChanged(row: CursorRow, old: ShareRow, next?: ShareRow)
   return { ...rest, epoch: row.epoch + 1, ...(shares.length > 0 && { shares }) };
 }
 
-/** Moves the shards of one share forward. */
+/** True if the cursor stays at the oldest record, because nobody has committed yet. */
+export function isAtOldest({ offset, shardOffsets, usedMs }: CursorRow): boolean {
+  // Kafka's groups have their own rule for an offset that is gone.
+  return offset === 0 && shardOffsets === undefined && usedMs === undefined;
+}
+
+/**
+ * Moves the shards of one share forward. The group's first commit fixes all other shards at the
+ * start of the log, so that their consumers notice if retention overtakes them.
+ */
 export function withShareMoved(
   row: CursorRow,
   share: ShareRow,
-  { offset, movedMs }: Pick<ShareRow, "offset" | "movedMs">,
+  { offset, movedMs, startOffset }: Pick<ShareRow, "offset" | "movedMs"> & { startOffset: number },
 ): CursorRow {
   const offsets = offsetsOf(row);
+  if (isAtOldest(row)) offsets.fill(startOffset);
   for (const shard of share.shards) offsets[shard] = Math.max(offsets[shard] ?? 0, offset);
   const shares = row.shares?.map((one) => (one === share ? { ...one, offset, movedMs } : one));
   return withOffsets({ ...row, shares }, offsets);

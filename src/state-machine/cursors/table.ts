@@ -142,9 +142,11 @@ interface Move {
   /** The share to move; undefined for the whole cursor. */
   readonly share: ShareRow | undefined;
   readonly canGoBack: boolean;
+  /** Where the cursor's log starts. */
+  readonly startOffset: number;
 }
 
-/** Where a log ends; undefined if there is no such log. */
+/** Where a log ends or starts; undefined if there is no such log. */
 type EndOf = (log: number) => number | undefined;
 
 interface SavedCursors extends Pick<Checkpoint, "cursors" | "floors"> {
@@ -184,12 +186,14 @@ export class CursorTable {
   /** The numbers of the cursors that have a holder or shares. */
   readonly #held = new Set<number>();
   readonly #endOf: EndOf;
+  readonly #startOf: EndOf;
 
-  constructor({ cursors, named, floors }: SavedCursors, endOf: EndOf) {
+  constructor({ cursors, named, floors }: SavedCursors, endOf: EndOf, startOf: EndOf = () => 0) {
     this.#nextCursor = named?.nextCursor ?? 1;
     this.epochFloor = floors?.epoch;
     this.lookedMs = floors?.lookedMs;
     this.#endOf = endOf;
+    this.#startOf = startOf;
     for (const row of cursors) this.#set(row);
   }
 
@@ -290,7 +294,8 @@ export class CursorTable {
     if (!isSet && before < (change.from ?? 0)) return { row, fault: "moved" };
     if (offset > (this.#endOf(row.log) ?? 0)) return { row, fault: "beyond-end" };
     if (!isSet && offset <= before) return { row };
-    return this.#changed(moved(row, { offset, movedMs, share, canGoBack: isSet }));
+    const startOffset = this.#startOf(row.log) ?? 0;
+    return this.#changed(moved(row, { offset, movedMs, share, canGoBack: isSet, startOffset }));
   }
 
   #share(row: CursorRow, change: ShareChange, movedMs: number): CursorAnswer {
@@ -404,7 +409,8 @@ export class CursorTable {
   step({ cursor, to: offset, epoch }: CursorStep, movedMs: number): void {
     const row = this.#rows.get(cursor);
     if (row === undefined) return;
-    this.#set(moved(row, { offset, movedMs, share: shareWith(row, epoch), canGoBack: false }));
+    const [share, startOffset] = [shareWith(row, epoch), this.#startOf(row.log) ?? 0];
+    this.#set(moved(row, { offset, movedMs, share, canGoBack: false, startOffset }));
   }
 
   /**

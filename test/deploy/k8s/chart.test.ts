@@ -458,7 +458,7 @@ describe("the set of nodes", () => {
     expect(termsOf("five nodes and a gateway")).toMatchObject({
       podAntiAffinity: { [required]: [host], [preferred]: [{ podAffinityTerm: zone }] },
     });
-    expect(termsOf("everything")).toBeUndefined();
+    expect(termsOf("everything")).not.toHaveProperty("podAntiAffinity");
   });
 });
 

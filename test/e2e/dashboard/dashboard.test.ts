@@ -104,6 +104,12 @@ describe("the overview", () => {
     stage.expectQuiet();
   });
 
+  test("says that logs need attention while the cluster refuses writes", async () => {
+    await rewrite(/\/cluster(\?|$)/, (status: object) => ({ ...status, readOnly: true }));
+    await stage.open("");
+    await stage.shows(".summary .bad", /^(Need attention\s+)?[1-9]/i);
+  });
+
   test("filters, sorts and pages, and a reload keeps all that", async () => {
     await Promise.all(Array.from({ length: 52 }, async (_, at) => stage.makeLog(`shop-${at}`)));
     // The node's pages are short, so that the dashboard has to ask for several.

@@ -16,13 +16,16 @@ const variantCount = 12;
 
 class Sampler {
   #count = 0;
+  readonly checker: ts.TypeChecker;
+  /** Chooses the member of each union. */
+  readonly variant: number;
+  readonly override: Override;
 
-  constructor(
-    readonly checker: ts.TypeChecker,
-    /** Chooses the member of each union. */
-    readonly variant: number,
-    readonly override: Override,
-  ) {}
+  constructor(checker: ts.TypeChecker, variant: number, override: Override) {
+    this.checker = checker;
+    this.variant = variant;
+    this.override = override;
+  }
 
   /** Each number and string differs from all others, so swapped fields show too. */
   valueOf(type: ts.Type, path: string): unknown {

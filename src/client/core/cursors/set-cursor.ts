@@ -52,7 +52,8 @@ async function send(
   return log.calls.ask("changeCursor", put, limits).catch((cause: unknown) => {
     if (!hasCode(cause, "cursor-taken")) throw cause;
     const { fields, outcome } = cause;
-    const detail = `${String(fields["holder"])} holds the cursor. Stop that consumer first.`;
+    const { holder } = fields;
+    const detail = `${typeof holder === "string" ? holder : "A consumer"} holds the cursor. Stop that consumer first.`;
     throw new ProglogError("cursor-taken", detail, { fields, outcome, cause });
   });
 }

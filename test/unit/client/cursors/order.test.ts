@@ -228,7 +228,7 @@ test("a renewal whose answer takes as long as a claim lasts is made again", asyn
   await end("no-leader");
   await clock.advance(25_000);
   expect(loop.lease?.isHeld).toBe(false);
-  const held = watch(loop.lease!.hold({ signal, deadlineMs: Infinity }));
+  const held = watch(Promise.resolve(loop.lease?.hold({ signal, deadlineMs: Infinity })));
   await clock.advance(30_000);
   // The regular renewal, and then that of `hold`.
   await end();

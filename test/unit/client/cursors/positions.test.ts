@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 
 import { boundedReadingOf } from "../../../../src/agent/node-metrics.js";
+import { present } from "../../../../src/common/assert.js";
 import type { CursorRecord, ProglogError } from "../../../../src/index.js";
 import { groupWorld, range } from "./group-world.js";
 import type { Member } from "./group-world.js";
@@ -146,7 +147,7 @@ test("a program that commits with setCursor too gets no warning", async () => {
     ...plain,
     max: 10,
     finish: async (batch) =>
-      log.setCursor("trips", batch.at(-1)!.offset + 1).then(async () => batch[0]?.commit()),
+      log.setCursor("trips", (batch.at(-1)?.offset ?? 0) + 1).then(async () => batch[0]?.commit()),
   });
   await cluster.advance(2000);
   expect([member.got.length, member.warnings]).toEqual([100, []]);
@@ -164,9 +165,9 @@ test("listings and metrics have the age of the oldest unread record", async () =
     expect(seconds).toEqual([90, 30, undefined]);
   }
   expect((await log.cursors())[0]).not.toHaveProperty("lagMs");
-  const { core } = cluster.leader()!.life!;
+  const { core, process } = present(cluster.leader()?.life, "a node leads");
   let text = "";
-  void boundedReadingOf(core, cluster.nodes[0]!.life!.process, 1000).then((read) => (text = read));
+  void boundedReadingOf(core, process, 1000).then((read) => (text = read));
   await cluster.until(() => text !== "");
   const values = [...text.matchAll(/^proglog_cursor_lag_seconds\{.*\} (\d+)/gm)].map(
     ([, one]) => one,
@@ -199,4 +200,59 @@ test("explain names a consumer that hangs in its first batch on a log that expir
   await traffic(65);
   const { findings } = await admin.cluster.explain();
   expect(findings.map(({ code }) => code)).toContain("consumer-stuck");
+});
+
+test.each([0, 20])(
+  "after %i s, a group's first commit lets retention overtake all keys",
+  async (seconds) => {
+    const { cluster, produce, join, hang, traffic, cursor } = await expiring();
+    await traffic(seconds);
+    await cluster.advance(10_000);
+    const told: string[] = [];
+    const [hangs] = [join(), join({ onTrimmed: ({ code }) => void told.push(code) })];
+    await cluster.advance(500);
+    const thaw = hang(hangs);
+    await produce(100);
+    await traffic(20);
+    expect((await cursor()).deleted).toBeGreaterThan(100);
+    hangs.leave();
+    thaw();
+    await traffic(2);
+    expect(told).toEqual(["offset-trimmed"]);
+  },
+);
+
+test("a start before the oldest record stays at the oldest record", async () => {
+  const { cluster, join, traffic, cursor } = await expiring();
+  await traffic(20);
+  const member = join({ ...plain, start: new Date(0), finish: () => undefined });
+  await cluster.advance(500);
+  member.leave();
+  await traffic(20);
+  expect(await cursor()).not.toHaveProperty("deleted");
+});
+
+test("a consumer's commit doesn't undo a rewind to the oldest record", async () => {
+  const { cluster, log, produce, join } = await groupWorld();
+  const member = join(plain);
+  await produce(10);
+  await cluster.advance(500);
+  await log.setCursor("trips", "earliest", { reset: true });
+  await produce(1);
+  await cluster.advance(500);
+  expect(member.refusals).toEqual(["cursor-moved"]);
+});
+
+test("onTrimmed ends before its keys move, so only one consumer calls it", async () => {
+  const { cluster, log, produce, join } = await expiring();
+  await produce(10);
+  await log.setCursor("trips", 1);
+  await cluster.advance(20_000);
+  const told: string[] = [];
+  const onTrimmed = async ({ code }: ProglogError) => cluster.clock.sleep(1000 * told.push(code));
+  for (const ms of [500, 5000]) {
+    join({ onTrimmed });
+    await cluster.advance(ms);
+  }
+  expect(told).toEqual(["offset-trimmed"]);
 });

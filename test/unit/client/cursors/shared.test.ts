@@ -1,6 +1,8 @@
 /** Consumers that share a cursor, on a simulated cluster. */
 import { expect, test } from "vitest";
 
+import type { ShareRequest } from "../../../../src/common/api/log-description.js";
+import { present } from "../../../../src/common/assert.js";
 import { groupWorld, range } from "./group-world.js";
 
 test("consumers divide the keys, and are one cursor", async () => {
@@ -138,10 +140,10 @@ test("a consumer that is cut off loses its keys after leaseMs, and joins again",
   const thaw = hang(cut);
   await produce(100);
   await cluster.advance(100);
-  cluster.cut(cut.client, cluster.nodes[0]!);
+  for (const node of cluster.nodes) cluster.cut(cut.client, node);
   await cluster.advance(2500);
   expect([await sizes(), other.got.length]).toEqual([[256], 100]);
-  expect(other.got.at(-1)!.epoch).toBeGreaterThan(cut.got[0]!.epoch);
+  expect(other.got.at(-1)?.epoch).toBeGreaterThan(cut.got[0]?.epoch ?? Infinity);
   cluster.heal();
   thaw();
   await cluster.advance(8000);
@@ -261,8 +263,8 @@ test("explain names a consumer that hangs, but not one on a quiet log", async ()
 
 test("shared consumers are refused until every member is upgraded", async () => {
   const { cluster, join, sizes } = await groupWorld({}, 3, 10);
-  const { self } = cluster.followers()[0]!.life!;
-  const { replica } = cluster.leader()!.life!.core;
+  const { self } = present(cluster.followers()[0]?.life, "a node follows");
+  const { replica } = present(cluster.leader()?.life, "a node leads").core;
   const early = join();
   await cluster.advance(100);
   expect([early.failure?.code, replica.formats.applied]).toEqual(["unsafe-change", 10]);
@@ -287,4 +289,89 @@ test.each([
     code: "invalid-request",
     message: expect.stringContaining(text),
   });
+});
+
+test("a group with one slow consumer settles after a change", async () => {
+  const { cluster, produce, join, sizes } = await groupWorld();
+  const taking = (ms: number) =>
+    join({
+      finish: async (batch) => cluster.clock.sleep(ms).then(async () => batch.at(-1)?.commit()),
+    });
+  const traffic = async (seconds: number): Promise<void> => {
+    for (let nth = 0; nth < 5 * seconds; nth += 1)
+      await Promise.all([produce(50), cluster.advance(200)]);
+  };
+  for (const ms of [200, 200, 200]) taking(ms);
+  await traffic(2);
+  taking(8000);
+  const brief = join();
+  await traffic(12);
+  brief.leave();
+  await traffic(30);
+  expect(await sizes()).toEqual([64, 64, 64, 64]);
+});
+
+test("keys don't move while onInvalid runs, and it isn't called again", async () => {
+  const { cluster, log, cursor } = await groupWorld();
+  const called: number[] = [];
+  const onInvalid = async (_: unknown, { offset }: { offset: number }): Promise<void> => {
+    called.push(offset);
+    await cluster.clock.sleep(12_000);
+  };
+  const join = async (): Promise<void> => {
+    const typed = cluster.client().log("positions", { json: true });
+    for await (const batch of typed.batches({
+      cursor: "trips",
+      shared: true,
+      follow: true,
+      onInvalid,
+    }))
+      await batch.at(-1)?.commit();
+  };
+  await log.produceBatch(["{", "1"].map((value) => ({ key: "car", value })));
+  for (const ms of [500, 15_000]) {
+    join().catch(() => undefined);
+    await cluster.advance(ms);
+  }
+  expect([called, (await cursor()).lag]).toEqual([[0], 0]);
+});
+
+test("a consumer gets no buffered record once its lease may have expired", async () => {
+  const { cluster, produce, join, hang } = await groupWorld();
+  await produce(10);
+  const member = join({ leaseMs: 1000, max: 1, finish: () => undefined });
+  const thaw = hang(member);
+  await cluster.advance(200);
+  for (const node of cluster.nodes) cluster.cut(member.client, node);
+  await cluster.advance(2000);
+  thaw();
+  await cluster.advance(500);
+  expect(member.got).toHaveLength(1);
+});
+
+async function leaderWorld() {
+  const world = await groupWorld({}, 3);
+  await world.log.setCursor("trips", 0);
+  const leader = present(world.cluster.leader(), "a node leads");
+  const { cursors } = present(leader.life, "it runs").core;
+  const ask = async (action: ShareRequest["action"], epoch?: number) => {
+    const asking = cursors.share({ log: "positions", name: "trips", consumer: "a", action, epoch });
+    const [answer] = await Promise.allSettled([asking, world.cluster.advance(3000)]);
+    return answer.status === "fulfilled" ? answer.value : undefined;
+  };
+  return { ...world, leader, ask };
+}
+
+test("a request for a share that arrives after its consumer has left gets none", async () => {
+  const { ask, sizes } = await leaderWorld();
+  await ask("leave");
+  expect([await ask("take"), await sizes()]).toEqual([undefined, undefined]);
+});
+
+test("a leader that is cut off renews no share", async () => {
+  const { cluster, leader, ask } = await leaderWorld();
+  const epoch = (await ask("take"))?.epoch;
+  expect(await ask("renew", epoch)).toMatchObject({ epoch });
+  for (const follower of cluster.followers()) cluster.cut(leader, follower);
+  expect(await ask("renew", epoch)).toBeUndefined();
 });

@@ -72,7 +72,7 @@ test("an outage prints one line for all running jobs, and no stack for them", as
   const aborted = async (signal: AbortSignal) => once(signal, "abort");
   queue.work(async ({ signal }) => aborted(signal), { concurrency: 50 });
   await cluster.until(async () => (await queue.status()).active === 50);
-  await cluster.nodes[0]?.crash();
+  cluster.nodes[0]?.crash();
   await cluster.advance(13_000);
   const ofJobs = lines.filter(([where]) => String(where).includes("of job"));
   expect(ofJobs).toEqual([[expect.any(String), expect.stringContaining("More lease-lost errors")]]);

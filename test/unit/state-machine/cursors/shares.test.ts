@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 
 import { sharedConsumersMax, shardOf } from "../../../../src/common/api/cursors/shares.js";
+import { present } from "../../../../src/common/assert.js";
 import { isOutdated, offsetsOf, shareOf } from "../../../../src/state-machine/cursors/shares.js";
 import { CursorTable, isUnused } from "../../../../src/state-machine/cursors/table.js";
 import type { CursorChange } from "../../../../src/state-machine/cursors/table.js";
@@ -13,8 +14,8 @@ function start(offset = 10) {
   const table = new CursorTable({ cursors: [], floors: { epoch: 0, position: 0 } }, () => 1000);
   const apply = (change: CursorChange, atMs = 1) => table.apply(change, atMs);
   apply({ type: "create", log: 0, name: "trips", offset });
-  const row = () => table.row(cursor)!;
-  const share = (consumer: string) => shareOf(row(), consumer)!;
+  const row = () => present(table.row(cursor), "the cursor exists");
+  const share = (consumer: string) => present(shareOf(row(), consumer), "it has a share");
   const take = (consumer: string, epoch = shareOf(row(), consumer)?.epoch ?? 0) =>
     apply({ type: "take", cursor, consumer, holder: consumer, epoch });
   const leave = (consumer: string, epoch = 0) => apply({ type: "leave", cursor, consumer, epoch });
@@ -74,7 +75,7 @@ test.each([1, 2, 3])("any joins, leaves and trades end in an even division, seed
   }
   settle();
   expect(sizes()?.reduce((sum, size) => sum + size)).toBe(256);
-  expect(Math.max(...sizes()!) - Math.min(...sizes()!)).toBeLessThanOrEqual(1);
+  expect(Math.max(...(sizes() ?? [])) - Math.min(...(sizes() ?? []))).toBeLessThanOrEqual(1);
 });
 
 test("others get the free shards of a late consumer, which keeps its own", () => {

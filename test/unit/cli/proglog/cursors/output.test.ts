@@ -87,7 +87,9 @@ test("with --follow, a commit that fails during an outage is repeated", async ()
   onTestFinished(async () => cluster.close());
   const [admin, client] = [cluster.client(), cluster.client({ onWarning: () => undefined })];
   await admin.produce("last");
-  const stdout = new PassThrough().on("data", () => cluster.cut(client, cluster.nodes[0]!));
+  const stdout = new PassThrough().on("data", () => {
+    for (const node of cluster.nodes) cluster.cut(client, node);
+  });
   let stop = (_name: string): void => undefined;
   const asked = new Promise<string>((resolve) => (stop = resolve));
   const ended = runProglog(["consume", "--cursor", "c", "--follow"], {
