@@ -187,7 +187,10 @@ class Group {
   judge(): void {
     const [input, output] = Object.values(names).map((name) => this.#scene.ledger.liveLog(name));
     if (input === undefined || output === undefined) return;
-    if (this.#plan.hasOutput) this.#history.judgeOutput(input, output, this.#drainedOffset);
-    else this.#history.judgeDeliveries(input, this.#drainedOffset);
+    // A rewind that the network has held back may apply after the last consumers have stopped.
+    const row = this.#scene.ledger.state.cursors.find(({ name }) => name === cursor);
+    const endOffset = Math.min(this.#drainedOffset, row?.offset ?? Infinity);
+    if (this.#plan.hasOutput) this.#history.judgeOutput(input, output, endOffset);
+    else this.#history.judgeDeliveries(input, endOffset);
   }
 }
