@@ -98,8 +98,8 @@ export const kafkaMutants: readonly Mutant[] = [
     rule: "R-L7",
     why: "a group goes on from its last commit, although its cursor was reset",
     file: "src/state-machine/cursors/table.ts",
-    find: "if (row.commit === undefined) return { ...row, offset, movedMs };",
-    replace: "if (movedMs > 0) return { ...row, offset, movedMs };",
+    find: "if (row.commit === undefined) return { ...next, movedMs };",
+    replace: "if (movedMs > 0) return { ...next, movedMs };",
   },
   {
     name: "kafka-topic-grows-by-one",

@@ -10,8 +10,8 @@ export const modelMutants: readonly Mutant[] = [
     rule: "R-L3",
     why: "after a cursor is deleted, a new holder gets a lower epoch than an old one",
     file: "src/state-machine/cursors/table.ts",
-    find: "const next = Math.max(epoch, this.epochFloor ?? 0) + 1;",
-    replace: "const next = epoch + 1;",
+    find: "return Math.max(epoch, this.epochFloor ?? 0) + 1;",
+    replace: "return epoch + 1;",
   },
   {
     name: "old-handle-moves-new-cursors",
@@ -28,8 +28,8 @@ export const modelMutants: readonly Mutant[] = [
     rule: "R-L3",
     why: "a running loop moves its cursor past records that an operator wanted read again",
     file: "src/state-machine/cursors/table.ts",
-    find: 'if (change.type === "move" && row.offset < (change.from ?? 0))',
-    replace: 'if (change.type === "move" && row.offset < 0)',
+    find: "if (!isSet && before < (change.from ?? 0))",
+    replace: "if (!isSet && before < 0)",
   },
   {
     name: "forgotten-client-taken-for-a-new-one",

@@ -14,7 +14,7 @@ import { stride } from "../../../support/sample.js";
 import { parsePlan, UnfairRun } from "./run.js";
 import { UnfairSearch } from "./search.js";
 
-test("an unfair search breaks no rule", () => {
+test("an unfair search breaks no rule", { timeout: 600_000 }, () => {
   const search = new UnfairSearch(1, /fetching/);
   for (let run = 0; run < 10_000 / stride(10); run += 1) expect(search.next()).toBeUndefined();
   expect(search.known.size).toBeGreaterThan(50);

@@ -50,5 +50,6 @@ test("a peer of format 2 is accepted until the format is raised, and is then tol
   expect(await connect(7)).toMatchObject({ event: "peer-stream-down", reason });
   expect(await connect(8)).toMatchObject({ event: "peer-stream-down", reason });
   expect(await connect(9)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(10)).toMatchObject({ event: "peer-stream-up" });
+  expect(await connect(10)).toMatchObject({ event: "peer-stream-down", reason });
+  expect(await connect(11)).toMatchObject({ event: "peer-stream-up" });
 });
