@@ -101,6 +101,7 @@ const callSamples: { [N in ClientName]?: readonly [number, In<N>] } = {
   runSchedule: [7, queue],
   listKeys: [9, { log }],
   keyHistory: [9, { log, key: "k" }],
+  shareCursor: [12, { ...queue, action: "take", consumer: "c" }],
 };
 
 /** The levels of all other operations. Clients fall back from them, or only nodes call them. */

@@ -1,4 +1,4 @@
-{{/* What every pod of the chart has: its rights, its pull secrets, and where it runs. */}}
+{{/* The settings that all pods of the chart share: rights, pull secrets and scheduling. */}}
 
 {{/* Takes (list root component). */}}
 {{- define "proglog.podSettings" -}}

@@ -53,7 +53,8 @@ async function send(
     if (!hasCode(cause, "cursor-taken")) throw cause;
     const { fields, outcome } = cause;
     const { holder } = fields;
-    const detail = `${typeof holder === "string" ? holder : "A consumer"} holds the cursor. Stop that consumer first.`;
+    const who = typeof holder === "string" ? holder : "A consumer";
+    const detail = `${who} holds the cursor. Stop that consumer first.`;
     throw new ProglogError("cursor-taken", detail, { fields, outcome, cause });
   });
 }

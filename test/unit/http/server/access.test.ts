@@ -38,6 +38,7 @@ const needs: Readonly<Record<string, Right>> = {
   "delete /logs/{name}/cursors/{cursor}": "write",
   "post /logs/{name}/cursors/{cursor}/claim": "write",
   "delete /logs/{name}/cursors/{cursor}/claim": "write",
+  "post /logs/{name}/cursors/{cursor}/share": "write",
   "get /logs/{name}/keys": "read",
   "get /logs/{name}/history": "read",
   "get /cursors": "read",

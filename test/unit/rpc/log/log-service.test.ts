@@ -439,7 +439,8 @@ test("a reader that stops reading uses limited memory, and none after it disconn
   }
   const stream = node.logClient.consumeBatches({ offset: 0n, consistency: 0, follow: true });
   stream.on("error", () => undefined);
-  stream.pause();
+  // grpc-js buffers without a limit until the first read of a stream.
+  stream.read(0);
   await until("the first batches", () => node.log.batchesRead > 0);
   let before = -1;
   await until("the log is read no further", () => {
