@@ -344,7 +344,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   #reportUnusedOptions(options: WorkOptions<never>): void {
     const detail = this.#unusedOptions();
     if (detail === undefined) return;
-    const report = errorReporter(this.#context, this.#log.calls.parts.clock, options.onError);
+    const { clock } = this.#log.calls.parts;
+    const report = errorReporter<never>(this.#context, clock, options.onError);
     report(new ProglogError("invalid-request", detail, { outcome: null }));
   }
 

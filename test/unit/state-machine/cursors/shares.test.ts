@@ -11,7 +11,10 @@ import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 const cursor = 1;
 
 function start(offset = 10) {
-  const table = new CursorTable({ cursors: [], floors: { epoch: 0, position: 0 } }, () => 1000);
+  const table = new CursorTable(
+    { cursors: [], floors: { epoch: 0, position: 0, queue: 0 } },
+    () => 1000,
+  );
   const apply = (change: CursorChange, atMs = 1) => table.apply(change, atMs);
   apply({ type: "create", log: 0, name: "trips", offset });
   const row = () => present(table.row(cursor), "the cursor exists");
