@@ -29,12 +29,17 @@ export async function checkQuickerWriter(
     writes.expect([value]);
     tx.produce(log, value, { key: "stock" });
   };
+  const restock = async (): Promise<unknown> =>
+    writer.call(
+      "restock",
+      writer.client.transaction(async (tx) => update(writer, tx)),
+    );
+  // A disk may still be stalled. In a key's first turn, that raises the credit to its limit, and
+  // groups then lose for longer than `runsMax` allows (ADR-0118).
+  await restock();
   const writing = (async () => {
     while (!writer.isStopped) {
-      await writer.call(
-        "restock",
-        writer.client.transaction(async (tx) => update(writer, tx)),
-      );
+      await restock();
       await writer.pause(gapMs);
     }
   })();
