@@ -102,7 +102,15 @@ export class Faults {
     // Breaking one now would stop the cluster, as it would if an operator did both.
     const isChanging = simulation.nowMs < this.#changesEndMs || this.#leaving !== undefined;
     if (isChanging) return [...nodes];
-    const held = nodes.map((node) => durableImage(node.disk).voters);
+    const images = nodes.map((node) => ({ id: node.id, ...durableImage(node.disk) }));
+    const held = images.map(({ voters }) => voters);
+    // A learner with a newer log refuses its vote to the node that has promoted it, and can't lead
+    // either (docs/reference/cluster.md#availability).
+    const refusers = images.filter(
+      ({ id, voters, lastTerm }) =>
+        !voters.includes(id) &&
+        images.some((other) => other.voters.includes(id) && other.lastTerm < lastTerm),
+    );
     const inMemory = nodes.flatMap((node) => {
       const { voters } = node.life?.core.replica.status().configuration ?? { voters: [] };
       return [voters.map(({ id }) => id)];
@@ -121,6 +129,7 @@ export class Faults {
       // A damaged disk may keep its node from starting, so don't count on it.
       const counted = [...whole].filter((other) => !this.#world.isSpoiled(other));
       const ids = new Set(counted.map(({ id }) => id));
+      for (const { id } of refusers) ids.delete(id);
       const isQuorum = configurations.every(
         (voters) => 2 * voters.filter((id) => ids.has(id)).length > voters.length,
       );
