@@ -7,16 +7,16 @@ import { PacedSending } from "../../../../src/client/core/appends/paced-sending.
 
 const limits = { batchBytesMax: 256 * 1024, batchRecordsMax: 4096 };
 const size = 10_000;
-const bytesPerMs = 1250;
 
-test("on a link with a quarter of the needed rate, appends are answered in time", () => {
+/** Offers 500 appends a second, each with a timeout of a second. */
+function offer(bytesPerMs: number, forMs: number) {
   const clock = { nowMs: 0, now: () => clock.nowMs };
   const pace = new PacedSending<AppendCall>(clock);
   const waiting: AppendCall[] = [];
   const backlog = { exceeds: (bytes: number) => waiting.length * size > bytes };
   const open: (Batch<AppendCall> & { answerMs: number })[] = [];
-  const counts = { good: 0, late: 0 };
-  for (; clock.nowMs < 6000; clock.nowMs += 2) {
+  const counts = { good: 0, late: 0, backlogMs: 0 };
+  for (; clock.nowMs < forMs; clock.nowMs += 2) {
     const { nowMs } = clock;
     const delivery = { mayBeApplied: false };
     const call = { size, startMs: nowMs, deadlineMs: nowMs + 1000, delivery } as AppendCall;
@@ -37,9 +37,19 @@ test("on a link with a quarter of the needed rate, appends are answered in time"
     const bytes = calls.length * size;
     const answerMs = Math.max(nowMs, open.at(-1)?.answerMs ?? 0) + bytes / bytesPerMs;
     const batch = { calls, size: bytes, options: {}, answerMs } as unknown as (typeof open)[0];
+    counts.backlogMs = Math.max(counts.backlogMs, answerMs - nowMs);
     open.push(batch);
     pace.noteSent([batch], open);
   }
-  expect(counts.good).toBeGreaterThan(0.9 * 500);
+  return counts;
+}
+
+test("on a link with a quarter of the needed rate, appends are answered in time", () => {
+  const counts = offer(1250, 12_000);
+  expect(counts.good).toBeGreaterThan(0.9 * 1250);
   expect(counts.late).toBe(0);
+});
+
+test("on a very thin link, a backlog forms that would make a leader hand over", () => {
+  expect(offer(20, 15_000).backlogMs).toBeGreaterThan(10_000);
 });
