@@ -8,18 +8,17 @@ import { PacedSending } from "../../../../src/client/core/appends/paced-sending.
 const limits = { batchBytesMax: 256 * 1024, batchRecordsMax: 4096 };
 const size = 10_000;
 
-/** Offers 500 appends a second, each with a timeout of a second. */
-function offer(bytesPerMs: number, forMs: number) {
+function offer({ bytesPerMs = 1250, everyMs = 2, timeoutMs = 1000, forMs = 12_000 }) {
   const clock = { nowMs: 0, now: () => clock.nowMs };
   const pace = new PacedSending<AppendCall>(clock);
   const waiting: AppendCall[] = [];
   const backlog = { exceeds: (bytes: number) => waiting.length * size > bytes };
   const open: (Batch<AppendCall> & { answerMs: number })[] = [];
   const counts = { good: 0, late: 0, backlogMs: 0 };
-  for (; clock.nowMs < forMs; clock.nowMs += 2) {
+  for (; clock.nowMs < forMs; clock.nowMs += everyMs) {
     const { nowMs } = clock;
     const delivery = { mayBeApplied: false };
-    const call = { size, startMs: nowMs, deadlineMs: nowMs + 1000, delivery } as AppendCall;
+    const call = { size, startMs: nowMs, deadlineMs: nowMs + timeoutMs, delivery } as AppendCall;
     waiting.push(call);
     pace.noteOffered(call);
     const [oldest] = open;
@@ -45,11 +44,12 @@ function offer(bytesPerMs: number, forMs: number) {
 }
 
 test("on a link with a quarter of the needed rate, appends are answered in time", () => {
-  const counts = offer(1250, 12_000);
+  const counts = offer({});
   expect(counts.good).toBeGreaterThan(0.9 * 1250);
   expect(counts.late).toBe(0);
 });
 
 test("on a very thin link, a backlog forms that would make a leader hand over", () => {
-  expect(offer(20, 15_000).backlogMs).toBeGreaterThan(10_000);
+  const { backlogMs } = offer({ bytesPerMs: 20, everyMs: 100, timeoutMs: 10_000, forMs: 20_000 });
+  expect(backlogMs).toBeGreaterThan(10_000);
 });
