@@ -155,10 +155,15 @@ test.runIf(isLinux)("a job's cost doesn't depend on other processes", async () =
   // The counter of the whole process would include the reads of its children.
   const reads = () =>
     Number(/syscr: (\d+)/.exec(readFileSync("/proc/thread-self/io", "utf8"))?.[1]);
-  const before = reads();
-  await run("echo done");
-  await expect(run("echo failed >&2; false")).rejects.toThrow("failed");
-  expect(reads() - before).toBeLessThan(count);
+  // The thread has other reads too, but a scan of the processes would show in every round.
+  const costs = [];
+  for (let round = 0; round < 3; round += 1) {
+    const before = reads();
+    await run("echo done");
+    await expect(run("echo failed >&2; false")).rejects.toThrow("failed");
+    costs.push(reads() - before);
+  }
+  expect(Math.min(...costs)).toBeLessThan(count);
 });
 
 test.runIf(isLinux).each([
