@@ -105,7 +105,7 @@ describe("wrong usage", () => {
     [["cursors", "delete"], "cursors delete needs the name of a cursor."],
     [["cursors", "delete", "a", "1"], "cursors delete takes no offset."],
     [["cursors", "delete", "a", "--reset"], "Only cursors set takes --reset."],
-    [["cursors", "set", "a", "x"], "cursors set needs the offset"],
+    [["cursors", "set", "a", "x"], "cursors set needs the next record to read"],
     [["bench", "--in-flight", "0"], `--in-flight can't be "0"`],
     [["status", "--timeout", "10"], `--timeout can't be "10"; it takes a time from 1ms to 24h`],
     [["status", "--server", "10.0.0.1"], `--server can't be "10.0.0.1"; it takes host:port.`],

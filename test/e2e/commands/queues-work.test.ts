@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
@@ -115,6 +116,8 @@ test("the first signal lets jobs finish, and the second kills them", async () =>
   await until("the note", async () => printed.errors.includes("Stopping") || undefined);
   await writeFile(gate, "");
   expect(await queue.job(0, { waitMs })).toMatchObject({ outcome: "done" });
+  // The same signal counts once within 300 ms, because launchers pass it on.
+  await sleep(400);
   child.kill();
   expect(await ended).toBe(130);
   await untilGone(await pid());

@@ -3,6 +3,7 @@
  * options, and print what their pages show when they run one after the other on one cluster. Only
  * addresses and directories are replaced. The types come from dist, so this needs a full build.
  */
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { join } from "node:path";
@@ -89,6 +90,7 @@ describe("on one cluster", () => {
       sleep,
       once,
       createServer,
+      randomUUID,
       console: { log, error: log },
       // A program that waits for a signal gets it at once.
       process: { once: (_signal: string, listener: () => void) => listener() },

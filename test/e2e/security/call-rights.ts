@@ -25,7 +25,7 @@ export const restRights: Decisions = {
     listWaitingJobs putCursor putLog putQueue putSchedule releaseCursor removeMember resetGroup
     retryDeadJobs runDelayedJobs settleJobs showCursor showJob showQueue showRights showTopic
     takeJobs takeTicket transferLeader appendAtomic appendSeries showKeyedJob listFinishedJobs
-    checkJobOptions findJobResult showJobHistory runSchedule listKeys`,
+    checkJobOptions findJobResult showJobHistory runSchedule listKeys shareCursor`,
 };
 
 export const grpcRights: Decisions = {
@@ -41,7 +41,7 @@ export const grpcRights: Decisions = {
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask
     SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic ProduceSeries
     ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions FindJobResult ReadKey Calls
-    GetAccessDigest GetJobHistory RunSchedule ListKeys GetKeyHistory`,
+    GetAccessDigest GetJobHistory RunSchedule ListKeys GetKeyHistory ShareCursor`,
 };
 
 /** SyncGroup, Heartbeat and LeaveGroup need a member's random id, which such a caller can't see. */

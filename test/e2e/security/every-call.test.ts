@@ -129,6 +129,7 @@ async function expectRights<Call>(
 /** For the routes whose path doesn't name the log. */
 const bodies: Readonly<Record<string, object>> = {
   "/groups/{group}/reset": { topic: log, to: "earliest" },
+  "/logs/{name}/cursors/{cursor}/share": { action: "take", consumer: "c" },
   "/appends": { parts: ["own", log].map((name) => ({ log: name, message: "new" })) },
 };
 const queries: Readonly<Record<string, string>> = {
@@ -189,6 +190,7 @@ function messageOf(method: Method): Buffer {
     ChangeCursor: { change: { $case: "delete", value: {} } },
     ResetGroup: { to: { $case: "edge", value: "earliest" } },
     ChangeJobs: { action: "drop" },
+    ShareCursor: { action: "take", consumer: "c" },
     ProduceAtomic: { parts: ["own", log].map((name) => ({ log: name, ...batch })) },
     ProduceAtomics: {
       calls: ["own", log].map((name) => ({
