@@ -164,7 +164,7 @@ async function compileCommonJs(modules: readonly string[]): Promise<void> {
 }
 
 /** TypeScript writes declarations for every module, even if no public type refers to them. */
-function removeUnusedTypes(): void {
+function shrinkTypes(): void {
   const dist = join(root, "dist");
   const used = new Set(entryPoints.map((entry) => join(dist, `${entry}.d.ts`)));
   // The set grows during the loop.
@@ -175,6 +175,9 @@ function removeUnusedTypes(): void {
   for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
     if (name.endsWith(".d.ts") && !used.has(join(dist, name))) rmSync(join(dist, name));
   }
+  // Tabs make the package smaller.
+  for (const path of used)
+    writeFileSync(path, readFileSync(path, "utf8").replaceAll(/(?<=^(?: {4})*) {4}/gm, "\t"));
 }
 
 async function writeTypes(): Promise<void> {
@@ -182,7 +185,7 @@ async function writeTypes(): Promise<void> {
   const compiler = spawn(process.execPath, words, { cwd: root, stdio: "inherit" });
   await once(compiler, "exit");
   if (compiler.exitCode !== 0) throw new Error("TypeScript couldn't write the types.");
-  removeUnusedTypes();
+  shrinkTypes();
   // CommonJS programs get the same types, so a class is one type however it's loaded.
   for (const entry of entryPoints) {
     const text = `// @ts-ignore: Node.js can load it.\nexport * from "./${basename(entry)}.js";\n`;
