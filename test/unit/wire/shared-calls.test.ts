@@ -1,6 +1,7 @@
 /** When a caller opens and ends the stream that frequent calls share, with a scripted node. */
 import { EventEmitter } from "node:events";
 
+import { Metadata, status } from "@grpc/grpc-js";
 import { expect, test, vi } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
@@ -142,26 +143,30 @@ test("a node's word that it's busy is passed on, with the answers beside it", as
 });
 
 /** Starts a burst of calls, whose unary ones get their answers only by hand. */
-function startBurst(count: number) {
+function startBurst(count: number, { isDirect = false, kind = "read" } = {}) {
   const clock = new ManualClock();
   const calls: (EventEmitter & { write: ReturnType<typeof vi.fn> })[] = [];
   const open = () => {
     const parts = { readableEnded: true, write: vi.fn(), cancel: vi.fn() };
     const call = Object.assign(new EventEmitter(), parts);
     calls.push(call);
-    return new CallStream({ address: "a:1", clock, call, watchLate: () => () => false });
+    const watchLate = () => () => false;
+    return new CallStream({ address: "a:1", clock, call, watchLate, isDirect: () => isDirect });
   };
   const shared = new SharedCalls({ clock, open, clusterId: () => null });
   const unary: (() => void)[] = [];
+  const errors: unknown[] = [];
   for (let nth = 0; nth < count; nth += 1) {
-    void shared.call(
-      { name: "readKey", request: { key: "k" }, message: noBytes },
-      { kind: "read", timeoutMs: 10_000 },
-      async () =>
-        new Promise((resolve) => unary.push(() => resolve({ batches: [], isWhole: true }))),
-    );
+    shared
+      .call(
+        { name: "readKey", request: { key: "k" }, message: noBytes },
+        { kind: kind as "read" | "write", timeoutMs: 10_000 },
+        async () =>
+          new Promise((resolve) => unary.push(() => resolve({ batches: [], isWhole: true }))),
+      )
+      .catch((error: unknown) => errors.push(error));
   }
-  return { clock, calls, unary };
+  return { clock, calls, unary, errors };
 }
 
 test("a burst waits for streams, even through a stall, instead of making unary calls", async () => {
@@ -182,4 +187,34 @@ test("a burst stops waiting for a stream that a later unary call has overtaken",
   unary[8]?.();
   await turns();
   expect(unary).toHaveLength(100);
+});
+
+/** Ends the first stream of a burst of 100 calls before the node has accepted it. */
+async function failBurst(code: status, options: Parameters<typeof startBurst>[1]) {
+  const burst = startBurst(100, options);
+  const failure = { code, details: "Connection dropped", metadata: new Metadata() };
+  burst.calls[0]?.emit("error", Object.assign(new Error("No."), failure));
+  burst.calls[0]?.emit("status");
+  await turns();
+  return burst;
+}
+
+test.each([
+  ["read", null],
+  ["write", "not_applied"],
+])(
+  "a waiting %s fails with the connection to a member, and doesn't redial",
+  async (kind, outcome) => {
+    const { unary, errors } = await failBurst(status.UNAVAILABLE, { isDirect: true, kind });
+    expect([unary.length, errors.length]).toEqual([9, 91]);
+    for (const error of errors) expect(error).toMatchObject({ code: "unavailable", outcome });
+  },
+);
+
+test.each([
+  ["a load balancer's connection fails", status.UNAVAILABLE, false],
+  ["a member lacks the stream", status.UNIMPLEMENTED, true],
+])("a burst makes unary calls if %s", async (_, code, isDirect) => {
+  const { unary, errors } = await failBurst(code, { isDirect });
+  expect([unary.length, errors.length]).toEqual([100, 0]);
 });
