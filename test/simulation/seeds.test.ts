@@ -69,6 +69,7 @@ const rareCases = {
   "a leader is replaced while it waits for copies": runOf("careless", 1852),
   "the lead returns late to a healthy node in its zone": runOf("liveness", 51),
   "a job with an invalid delay is replaced": runOf("schedules", 617530300),
+  "two readers commit around a trim": runOf("slow", 4127161559),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

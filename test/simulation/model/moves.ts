@@ -109,7 +109,7 @@ function followsStart(
 
 /** One entry can hold the changes of several calls, so this follows all chains of them. */
 function isMoved(
-  { log, name }: TrueCursor,
+  { log, name, states }: TrueCursor,
   before: CursorState,
   after: CursorState,
   moves: readonly Move[],
@@ -120,10 +120,18 @@ function isMoved(
   const fences = [before, after].flatMap(({ holder, epoch }) =>
     holder === "" ? [0, epoch - 1] : [epoch],
   );
+  // A move from the oldest record is stored as one from 0. If another reader's commit of a trimmed
+  // record comes first, the move still applies, and passes only records that are gone.
+  const isFromOldest = ({ call }: Move): boolean =>
+    states.some(
+      ({ offset, at }, nth) =>
+        offset === 0 && at < after.at && call.beganAt <= (states[nth + 1]?.at ?? Infinity),
+    );
   const endOf = (move: Move, from: number): number | undefined => {
     if (!("to" in move) || !fences.includes("epoch" in move ? move.epoch : 0)) return undefined;
     if (move.type === "set") return move.reset ? move.to : Math.max(from, move.to);
-    return wantedFrom(from) >= move.floor ? Math.max(from, move.to) : undefined;
+    const first = isFromOldest(move) ? Math.max(from, after.startOffset) : from;
+    return wantedFrom(first) >= move.floor ? Math.max(from, move.to) : undefined;
   };
   const acting = moves.filter((move) =>
     move.type === "after"
