@@ -192,6 +192,8 @@ describe("offsets", () => {
     net.heal();
     const [fetched, [committed], joined] = await stale;
     for (const code of [fetched, committed, joined.errorCode]) expect([15, 16]).toContain(code);
+    // Without a leader, the call would wait on the test's clock, which stands still.
+    await until(() => net.replica("n1").status().leaderId ?? undefined);
     expect(await node.groups("ListGroups")).toEqual([]);
     expect(await next.fetch()).toEqual(["7", "-1"]);
   });
