@@ -70,6 +70,8 @@ const rareCases = {
   "the lead returns late to a healthy node in its zone": runOf("liveness", 51),
   "a job with an invalid delay is replaced": runOf("schedules", 617530300),
   "two readers commit around a trim": runOf("slow", 4127161559),
+  "a loop skips records after another's first commit": runOf("slow", 708813820),
+  "a move to a trimmed offset meets a first commit": runOf("slow", 708813460),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

@@ -94,6 +94,12 @@ class Operator {
     const offset = await this.#offsetIn(call, handle, what);
     if (offset === undefined) return false;
     if (reset ? isShownAs(to, offset, handle) : offset >= to) return true;
+    // A cursor at the oldest record is already past a trimmed offset, so the move changes nothing.
+    // The answer can still show a reader's first commit, of another record that is gone.
+    const { log } = handle;
+    const states = log === undefined ? [] : this.#scene.ledger.statesSince(log, name, call.beganAt);
+    const wasAtOldest = states.some((state) => state.offset === 0);
+    if (!reset && wasAtOldest && to < (log?.startOffset ?? 0)) return true;
     return this.#scene.world.violate("lost", `the ${what} leaves it at ${offset}`);
   }
 

@@ -145,5 +145,9 @@ function isMoved(
     const isCopy = move.type === "commit" && move.call.endedAt < after.at && !isRefused(move.call);
     if (isCopy) reached.add(endOf(move, before.offset) ?? before.offset);
   }
-  return [...reached].some((end) => end <= after.offset && after.offset <= wantedFrom(end));
+  // A loop also commits by itself, to pass the records that its filter leaves out.
+  const skipsFromOldest = acting.some((move) => move.type === "loop" && isFromOldest(move));
+  const limitOf = (end: number): number =>
+    wantedFrom(skipsFromOldest ? Math.max(end, after.startOffset) : end);
+  return [...reached].some((end) => end <= after.offset && after.offset <= limitOf(end));
 }
