@@ -119,6 +119,7 @@ async function* measureAppends({ within }: { readonly within: string }): AsyncIt
     const rate = await rateOf(roundRecords, async () => fill(node, events(roundRecords)));
     // Otherwise the other cluster would pay for the rest of the work.
     for (const one of all) await untilZero(one, pendingGauge);
+    await Promise.all(all.map(untilIdle));
     return rate;
   };
   const rates: Record<"plain" | "packed", number>[] = [];
