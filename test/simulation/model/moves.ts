@@ -145,8 +145,11 @@ function isMoved(
     const isCopy = move.type === "commit" && move.call.endedAt < after.at && !isRefused(move.call);
     if (isCopy) reached.add(endOf(move, before.offset) ?? before.offset);
   }
-  // A loop also commits by itself, to pass the records that its filter leaves out.
-  const skipsFromOldest = acting.some((move) => move.type === "loop" && isFromOldest(move));
+  // The same holds for a loop's own commit, which passes the records that its filter leaves out.
+  // A loop lasts long, so this counts only directly after the cursor's first commit.
+  const followsFirstCommit = states[states.indexOf(before) - 1]?.offset === 0;
+  const skipsFromOldest =
+    followsFirstCommit && acting.some((move) => move.type === "loop" && isFromOldest(move));
   const limitOf = (end: number): number =>
     wantedFrom(skipsFromOldest ? Math.max(end, after.startOffset) : end);
   return [...reached].some((end) => end <= after.offset && after.offset <= limitOf(end));
