@@ -128,8 +128,8 @@ export async function setAside(disk: Disk, identity: Identity): Promise<Identity
 }
 
 /**
- * The addresses of the other members, from the last configuration before the damage. Used for an
- * identity that release 0.1.0 wrote, which doesn't have these addresses.
+ * The addresses of the other members, from the last configuration before the damage. Used for a
+ * stored identity that doesn't have these addresses.
  */
 async function membersInLog(disk: Disk, ownId: string): Promise<readonly string[]> {
   const { found } = await salvageRaftLog(disk, raftLogDefaults.directory);

@@ -4,6 +4,30 @@
  * Never change the number of a released feature: members of all releases must agree on it.
  */
 
+/**
+ * The oldest disk format that a cluster runs with. Every member must know it, and a leader raises
+ * an older format to it. It's the format of the last release.
+ */
+export const formatVersionMin = 11;
+
+/**
+ * Says why a node can't be a member, or returns undefined if it can.
+ *
+ * @param node Its `format` is the newest one that it knows. The oldest releases don't report it.
+ * @param needed The format that the cluster uses, if it's known.
+ */
+export function whyTooOld(
+  { name, format = 0 }: { readonly name: string; readonly format?: number | undefined },
+  needed = 0,
+): string | undefined {
+  if (format < formatVersionMin) {
+    const what = `Node ${name} runs a release before 0.12.0, which can't be in one cluster with this one`;
+    return `${what}. Stop all such nodes, and start them with the new release.`;
+  }
+  if (format >= needed) return undefined;
+  return `Node ${name} runs a release without disk format ${needed}, which this cluster uses. Upgrade it.`;
+}
+
 /** The first disk format that has each feature. */
 export const formatFor = {
   // Release 0.2.0

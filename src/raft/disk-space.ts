@@ -5,8 +5,7 @@
  * entries. Each disk keeps a reserve for that. Free space beyond the reserve is called "spare".
  * Peers report their spare bytes in their responses, and each tick says whether this node has any.
  *
- * A peer that reports no number is assumed to have space. It either has plenty, or runs a release
- * before 0.7.0.
+ * A peer that reports no number has plenty of space.
  */
 import type { NodeId } from "./message.js";
 import { hasQuorum } from "./quorum.js";

@@ -103,7 +103,7 @@ function campaign(state: RaftState, kind: "timeout" | "early" | "transfer"): voi
   if (!hearsLeader(state)) forgetLeader(state);
   state.preVotes.clear();
   state.preVotes.set(state.id, true);
-  // Voters of older releases refuse an early pre-vote, so the regular one must keep its time.
+  // Voters may refuse an early pre-vote, so the regular one must keep its time.
   if (kind !== "early") state.resetElectionTimer();
   if (isTransfer || isGranted(state, state.preVotes)) becomeCandidate(state);
   else requestVotes(state, true);

@@ -130,15 +130,12 @@ export function isLate(state: RaftState, id: NodeId): boolean {
   return state.tickCount - advancedTick > state.options.electionTicks;
 }
 
-/**
- * Leader: true if the member is responding and reports that it is fit. Releases before 0.9.0 don't
- * report their fitness, so they count as fit as long as they keep storing entries.
- */
+/** Leader: true if the member is responding, and hasn't reported that it is unfit. */
 export function isFitPeer(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
   if (progress === undefined || isFull(state, id)) return false;
   if (state.tickCount - progress.heardTick > state.options.electionTicks) return false;
-  return progress.fitness === undefined ? !isLate(state, id) : progress.fitness === "fit";
+  return (progress.fitness ?? "fit") === "fit";
 }
 
 /**

@@ -155,7 +155,7 @@ export interface AppendEntriesResponse extends Addressed, WithSpareBytes {
    */
   readonly conflictIndex: number;
   readonly round: number;
-  /** The follower's fitness (fitness.ts). Releases before 0.9.0 don't send it. */
+  /** The follower's fitness (fitness.ts). */
   readonly fitness?: Fitness;
 }
 

@@ -45,7 +45,7 @@ export class Progress {
    * is up.
    */
   hasAnswered = false;
-  /** The fitness in the peer's last response. Releases before 0.9.0 don't report it. */
+  /** The fitness in the peer's last response. Undefined until it has answered. */
   fitness: Fitness | undefined;
   /**
    * The last tick at which the peer acknowledged new entries. It is also updated while the peer has

@@ -73,10 +73,7 @@ export interface FollowerStatus {
   readonly isConnected: boolean;
   /** True if it stores new entries within an election timeout. */
   readonly keepsUp: boolean;
-  /**
-   * The fitness that the follower last reported. Undefined if it's silent, or runs a release before
-   * 0.9.0.
-   */
+  /** The fitness that the follower last reported. Undefined if it's silent. */
   readonly fitness: Fitness | undefined;
 }
 

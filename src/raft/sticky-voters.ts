@@ -1,11 +1,8 @@
 /**
  * Makes a failing leader (fitness.ts) step down by itself if its followers can't vote it out (rule
  * R-E13). That happens if a voter stays "sticky": it refuses to vote for another node as long as it
- * hears the leader (election.ts). Two kinds of voters stick to a failing leader:
- *
- * - Voters that run a release before 0.9.0.
- * - Unfit voters. They may still be able to store entries, so they can be better off than a leader
- *   with a full or stalled disk, which can't serve at all.
+ * hears the leader (election.ts). An unfit voter does that. It may still be able to store entries,
+ * so it can be better off than a leader with a full or stalled disk, which can't serve at all.
  *
  * The leader has to judge whether the others would do better, and guess that silent voters are up.
  * So it steps down only for problems that it can also observe on the other voters: a full disk, and
@@ -29,8 +26,7 @@ function staysLoyal(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
   // Consider every voter that has answered in this term, even if it is silent now. It may still
   // receive this leader's messages, and so stay sticky.
-  if (progress?.hasAnswered !== true) return false;
-  if (progress.fitness === undefined) return true;
+  if (progress?.fitness === undefined) return false;
   const servesNothing = state.fitness === "disk-full" || state.fitness === "writes-stuck";
   return servesNothing && progress.fitness !== "fit";
 }

@@ -43,6 +43,8 @@ export interface ReplicaOptions {
    * nodes.
    */
   readonly producers?: ProducerLimits | undefined;
+  /** A leader raises the disk format to this one. Only tests set this, to store old data. */
+  readonly formatMin?: number | undefined;
 }
 
 export const replicaDefaults: Pick<

@@ -22,10 +22,7 @@ export interface NodeInfo extends Member {
   readonly kafkaAddr?: string | undefined;
   /** Its `--leader-zone`: "" for none, undefined if this message doesn't say. */
   readonly leaderZone?: string | undefined;
-  /**
-   * The options that members compare with each other. Empty for a release before 0.7.0, and
-   * undefined if this message doesn't carry them.
-   */
+  /** The options that members compare. undefined if this message doesn't carry them. */
   readonly options?: Tags | undefined;
 }
 

@@ -9,7 +9,6 @@ import type { Server, ServerWritableStream, UntypedServiceImplementation } from 
 
 import { unlessAborted } from "../common/abort.js";
 import { ProglogError } from "../common/errors.js";
-import { formatFor } from "../common/formats.js";
 import { parseTags } from "../common/tags.js";
 import { ClusterServiceService } from "../gen/cluster/v1/cluster.js";
 import type {
@@ -148,7 +147,7 @@ function backupHandler(backups: ClusterBackups, gate: CallGate): UntypedServiceI
       backups.send(async (data) => {
         const written = new Promise<unknown>((resolve) => call.write({ data }, resolve));
         await unlessAborted(written, signal);
-      }, call.request.format ?? formatFor.describedBackups),
+      }, call.request.format ?? 0),
     );
   });
   return { backup };

@@ -66,6 +66,7 @@ export function missingText(voters: readonly Pick<LeaderHint, "name" | "rpcAddr"
 export async function confirmLead(replica: Replica, confirming: Promise<void>): Promise<void> {
   const { term } = replica;
   await confirming.catch(notApplied);
+  if (replica.formats.isPending) await replica.formats.ensure();
   // If this node was elected again meanwhile, another leader may have made later changes.
   if (!replica.isLeader || replica.term !== term) throw refusalError("not-leader");
 }

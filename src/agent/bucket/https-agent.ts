@@ -58,7 +58,7 @@ export class StoreAgent extends Agent {
       const host = options.host ?? "";
       const target = `${isIPv6(host) ? `[${host}]` : host}:${options.port ?? 443}`;
       const proxy = proxyFor([host, target], this.#env);
-      // A proxy for the internet rarely reaches a private store, and release 0.4.0 used none.
+      // A proxy for the internet rarely reaches a private store.
       const isDirect =
         proxy === undefined ||
         (host === this.#endpointHost && (await isPrivate(host, this.#lookupEnd)));

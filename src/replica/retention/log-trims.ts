@@ -3,8 +3,8 @@
  *
  * Retention by size deletes whole segments, as long as the remaining ones still hold
  * `retentionBytes`. Retention by age deletes individual records, because a small log may never fill
- * a segment. The default log loses only whole segments, as in 0.1.0. Records are only read when a
- * log's first record may have expired, so checking many logs costs little.
+ * a segment. The default log loses only whole segments. Records are only read when a log's first
+ * record may have expired, so checking many logs costs little.
  *
  * Retention by age never deletes an unfinished job. Retention by size does, because a full disk is
  * worse.

@@ -126,10 +126,7 @@ export class ClusterTime {
     return this.#own.offsetMs;
   }
 
-  /**
-   * Returns the median of the voters' offsets, or undefined if no other voter reports its time.
-   * Releases before 0.4.0 don't report it.
-   */
+  /** Returns the median of the voters' offsets, or undefined if no other voter has been heard. */
   #median(own: number, now: number): number | undefined {
     const offsets = [own];
     for (const id of this.#otherVoters) {

@@ -6,11 +6,12 @@
  * to the same cluster and must want to reach this node. So a call to the wrong address, or from
  * another cluster, can't change a term, a timer or a vote. The refusal says which node answered.
  *
- * The caller must also know the cluster's disk format. A member that went back to an older release
- * can't copy the log, so it must not count as in contact. The refusal tells it why.
+ * The caller must also know the cluster's disk format. A member that runs too old a release can't
+ * copy the log, so it must not vote or count as in contact. The refusal tells it why.
  */
 import { Metadata, status } from "@grpc/grpc-js";
 
+import { whyTooOld } from "../../common/formats.js";
 import { parseTags, tagsText } from "../../common/tags.js";
 import type { Member, NodeId } from "../../raft/message.js";
 import type { NodeInfo } from "../../replica/transport.js";
@@ -51,7 +52,7 @@ export interface Local {
   readonly self: Member;
   readonly clusterId: string | undefined;
   /** The disk format of the entries that this node has applied. */
-  readonly format: number;
+  readonly format?: number | undefined;
 }
 
 const keys = {
@@ -112,12 +113,10 @@ export function readHandshake(metadata: Metadata, local: Local): Handshake | Ref
     httpAddr: textOf(metadata, keys.fromHttpAddr),
     kafkaAddr: textOf(metadata, keys.fromKafkaAddr),
     leaderZone: textOf(metadata, keys.fromLeaderZone),
-    // Release 0.1.0 sends no tags, and a later release may send some that this release doesn't
-    // allow. In both cases, the caller counts as having no tags.
+    // A later release may send tags that this one doesn't allow. The caller then has no tags.
     tags: parseTags(textOf(metadata, keys.fromTags)) ?? {},
     options: parseTags(textOf(metadata, keys.fromOptions)) ?? {},
-    // Release 0.1.0 supports format 1, but sends no format.
-    format: Number(textOf(metadata, keys.fromFormat)) || 1,
+    format: Number(textOf(metadata, keys.fromFormat)) || 0,
   };
   const precondition = (details: string): Refusal => ({
     code: status.FAILED_PRECONDITION,
@@ -145,12 +144,8 @@ export function readHandshake(metadata: Metadata, local: Local): Handshake | Ref
   const fault = faultOf(from, lane);
   if (fault !== undefined) return { code: status.INVALID_ARGUMENT, details: fault };
   if (from.id === local.self.id) return precondition(`Node ${from.id} called itself.`);
-  if (from.format < local.format) {
-    return precondition(
-      `Node ${from.name} runs a release without disk format ${String(local.format)}, ` +
-        "which this cluster uses. Upgrade it.",
-    );
-  }
+  const tooOld = whyTooOld(from, local.format);
+  if (tooOld !== undefined) return precondition(tooOld);
   return { clusterId, from, to, lane: peerStreamKinds.find((known) => known === lane) };
 }
 

@@ -80,8 +80,8 @@ export interface PeerTransportParts {
   readonly self: () => NodeInfo;
   /** Returns undefined until the node belongs to a cluster. Until then, the node has no streams. */
   readonly clusterId: () => string | undefined;
-  /** Returns the disk format that a peer must know. The default is the oldest one. */
-  readonly format?: () => number;
+  /** Returns the disk format that this node has applied, which a peer must know. */
+  readonly format?: () => number | undefined;
   /** Hears of each call from a node of another cluster. */
   readonly onForeignCluster?: (caller: Pick<Handshake, "clusterId" | "from">) => void;
   readonly clock: Clock;
@@ -234,7 +234,7 @@ export class PeerTransport implements Transport {
       return { code: status.UNAVAILABLE, details: "The node is stopping." };
     }
     const { self, clusterId, format } = this.#parts;
-    const local = { self: self(), clusterId: clusterId(), format: format?.() ?? 1 };
+    const local = { self: self(), clusterId: clusterId(), format: format?.() };
     const outcome = readHandshake(call.metadata, local);
     if (!isRefusal(outcome)) return outcome;
     // An invitation is a normal step of joining. The caller warns if this node never joins.

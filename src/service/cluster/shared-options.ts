@@ -2,7 +2,6 @@
  * The options that all members should agree on (ADR-0093). Nodes announce theirs when they connect.
  *
  * Invariant: no limit of retention is lower than that of a voter whose options this node knows.
- * A release before 0.7.0 announces none, so it has no say.
  */
 import { withTimeout } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
@@ -119,7 +118,7 @@ export class SharedOptions {
     const limit = { clock, timeoutMs: askMsMax, timeoutError: () => new Error("no answer") };
     return withTimeout(limit, async () => peers.call(rpcAddr, "accessDigest", {})).then(
       ({ digest }) => ({ "access-file": digest }),
-      // It runs an older release, or another finding says that it can't be reached.
+      // Another finding says that it can't be reached.
       () => ({}),
     );
   }

@@ -367,8 +367,8 @@ export class ConsistencyCheck {
 
   /** A member that hasn't announced its format may run any release that can read the cluster's. */
   #hasOwnRelease(id: string): boolean {
-    const { addresses, formats } = this.#parts.replica;
-    return (addresses.heard(id)?.format ?? formats.applied) === formatVersionMax;
+    const { addresses, state } = this.#parts.replica;
+    return (addresses.heard(id)?.format ?? state.format) === formatVersionMax;
   }
 
   /** Leaves out members that don't answer, lag, or run another release. Never rejects. */
