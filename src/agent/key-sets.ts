@@ -11,6 +11,7 @@ import { resolve } from "node:path";
 
 import { unlessAborted } from "../common/abort.js";
 import type { Clock } from "../common/clock.js";
+import { decodeText } from "../common/text/decode.js";
 import { isAddress } from "../security/access-content.js";
 import { StoreAgent } from "./bucket/https-agent.js";
 
@@ -37,7 +38,7 @@ export async function readKeySet(jwks: string, { clock, directory }: KeySetParts
     return await unlessAborted(textOf(source), signal);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new Error(code ?? message, { cause: error });
+    throw new Error(code ?? message.replace(/\.$/, ""), { cause: error });
   } finally {
     timer.cancel();
     over.abort();
@@ -79,6 +80,5 @@ async function textOf(source: AsyncIterable<Uint8Array>): Promise<string> {
     if (bytes > bytesMax) throw new Error("the content is larger than 1 MiB");
     chunks.push(chunk);
   }
-  // The decoder drops a byte order mark.
-  return new TextDecoder().decode(Buffer.concat(chunks));
+  return decodeText(Buffer.concat(chunks), "the content");
 }

@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 
 import { ProglogError } from "../../common/errors.js";
+import { decodeText } from "../../common/text/decode.js";
 import { mayHoldSecret } from "../../common/text/secret-text.js";
 import { Access } from "../../security/access.js";
 import type { AccessOptions } from "../../security/rules.js";
@@ -33,7 +34,9 @@ export function accessOf(options: SecurityOptions): Access | undefined {
 export function readAccess(path: string | undefined, terms?: AccessOptions): Access | undefined {
   if (path === undefined) return terms === undefined ? undefined : new Access(undefined, terms);
   if (mayHoldSecret(path)) throw new UsageError("Give the access file's path, not its content.");
-  const file = readSettings("access file", path, (name) => readFileSync(name, "utf8"));
+  const file = readSettings("access file", path, () =>
+    decodeText(readFileSync(path), `The access file ${path}`),
+  );
   try {
     return new Access(file.content, terms);
   } catch (error) {

@@ -29,7 +29,7 @@ export interface SettingsFile {
  * Reads and parses a file.
  *
  * @param what The kind of file, for errors: "options file".
- * @param readFile Returns the text of a file, or throws.
+ * @param readFile Returns the text of a file, as `decodeText` gives it, or throws.
  * @throws UsageError
  */
 export function readSettings(
@@ -43,15 +43,13 @@ export function readSettings(
   } catch (error) {
     throw unreadable(what, path, error);
   }
-  if (content.includes("\0") || content.startsWith("\ufffd")) {
-    throw new UsageError(`The ${what} ${path} isn't UTF-8. Save it again as UTF-8, not as UTF-16.`);
-  }
   if (content.length > bytesMax) throw new UsageError(`The ${what} ${path} is larger than 1 MiB.`);
   return parseSettings(`${what} ${path}`, content, nodeDialect);
 }
 
 /** Says why a file can't be read. */
 export function unreadable(what: string, path: string, error: unknown): UsageError {
+  if (error instanceof UsageError) return error;
   const { code = "unknown error" } = error as NodeJS.ErrnoException;
   const why = code === "ENOENT" ? "doesn't exist" : `can't be read: ${code}`;
   const advice = code === "EACCES" ? ownerAdvice(path, statSync) : "";

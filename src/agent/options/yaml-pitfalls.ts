@@ -139,9 +139,6 @@ export class YamlPitfalls {
     const [{ value, source = "", type }, start] = [node, startOf(node)];
     if (typeof value === "number" && (!isExact(value, source) || (dataDepth > 0 && isCode(source))))
       this.#refuse(start, "a number that would lose digits", quote);
-    // A description's bytes are checked when it's read, and `describe` may print this character.
-    if (!this.#dialect.isDescription && this.#text.slice(start, node.range?.[1]).includes("\ufffd"))
-      this.#refuse(start, "a value that isn't UTF-8", "Save the file as UTF-8.");
     if (type !== "PLAIN" || style === "block") return;
     if (style === "json" && dataDepth > 0 && nonJsonPattern.test(source))
       this.#refuse(

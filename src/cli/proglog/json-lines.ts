@@ -4,10 +4,8 @@
  * A value is stored as it was written, or refused with the likely cause. Bytes that aren't UTF-8
  * are never replaced.
  */
-import { isUtf8 } from "node:buffer";
-
-import { withoutByteOrderMark } from "../../common/text/byte-order-mark.js";
 import { ProglogError } from "../../common/errors.js";
+import { decodeText } from "../../common/text/decode.js";
 import { parseJson } from "../../common/text/parse-json.js";
 
 /** True if the text is one JSON value. */
@@ -26,17 +24,10 @@ export function looksLikeJson(value: string | Buffer): boolean {
   return /^\s*[[{]/.test(text) && isJson(text);
 }
 
-/**
- * Returns the text of a line, or undefined for a blank line.
- *
- * @throws ProglogError `invalid-request`
- */
+/** Returns the text of a line, or undefined for a blank line. @throws UsageError */
 export function textOfLine(line: Buffer): string | undefined {
-  if (!isUtf8(line) || line.includes(0)) {
-    throw new ProglogError("invalid-request", "The line isn't UTF-8. Save the file as UTF-8.");
-  }
-  // Files that were joined have a mark at the start of each part.
-  const text = withoutByteOrderMark(line).toString();
+  // This also drops the byte-order mark at the start of each part of joined files.
+  const text = decodeText(line, "The line");
   return text.trim() === "" ? undefined : text;
 }
 
@@ -44,9 +35,7 @@ export function textOfLine(line: Buffer): string | undefined {
 export function jsonOfLine(line: Buffer): string | undefined {
   const text = textOfLine(line);
   if (text === undefined || isJson(text)) return text;
-  const remedy = /\r./.test(text)
-    ? "Save the file with LF or CRLF line endings, not CR."
-    : "Each line must have one whole value, without comments, NaN or a trailing comma.";
+  const remedy = "Each line must have one whole value, without comments, NaN or a trailing comma.";
   throw new ProglogError("invalid-request", `The value isn't JSON. ${remedy}`);
 }
 

@@ -9,7 +9,7 @@ import { isUtf8 } from "node:buffer";
 import { ProglogError } from "../../common/errors.js";
 import type { RecordContent } from "../../common/record.js";
 import { withoutByteOrderMark } from "../../common/text/byte-order-mark.js";
-import { isUtf16 } from "../../common/text/utf16.js";
+import { isUtf16 } from "../../common/text/decode.js";
 import type { Steps } from "../../common/work-budget.js";
 import { contentOf, isJsonType } from "./append-body.js";
 import { tooLarge } from "./body.js";
@@ -52,6 +52,8 @@ export function* splitBody(bytes: Buffer, format: BodyFormat): Steps<RecordConte
 }
 
 function* splitLines(bytes: Buffer, recordBytesMax: number): Steps<RecordContent[]> {
+  if (!bytes.includes(lineFeed) && bytes.includes(carriageReturn))
+    throw invalid("The body has no line feed. Send it with LF or CRLF line endings, not CR.");
   const contents: RecordContent[] = [];
   const isAllText = isUtf8(bytes);
   let work = 0;

@@ -16,6 +16,7 @@ import { isNodeCertificate, nodeDnsName } from "../../common/caller.js";
 import type { Clock } from "../../common/clock.js";
 import { ownerAdvice } from "../../common/denied-file.js";
 import { ProglogError } from "../../common/errors.js";
+import { decodeText } from "../../common/text/decode.js";
 import { isPemBody, isPemText, isPlainPath } from "../../common/text/secret-text.js";
 import { endMsOf, pathOf } from "./certificate-path.js";
 import { refusalOf } from "../handshake.js";
@@ -238,7 +239,6 @@ function readBlocks(what: string, source: string): PemBlock[] {
   throw invalid(`${nameOf(what, source)} is cut off: an END line is missing.${remedy}`);
 }
 
-/** A file may have a byte-order mark or be UTF-16, because some editors write such files. */
 function readFile(what: string, source: string): string {
   let bytes: Buffer;
   try {
@@ -256,12 +256,12 @@ function readFile(what: string, source: string): string {
     // The error isn't kept as the cause, because it quotes the source.
     throw invalid(`${nameOf(what, source)} ${why}.${advice}`);
   }
-  return new TextDecoder(encodingOf(bytes)).decode(bytes);
-}
-
-function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || second === 0) return "utf-16le";
-  return (first === 0xfe && second === 0xff) || first === 0 ? "utf-16be" : "utf-8";
+  try {
+    return decodeText(bytes, nameOf(what, source));
+  } catch (error) {
+    const command = `openssl ${what === "key" ? "pkey" : "x509"} -in FILE -out NEW`;
+    throw invalid(`${(error as Error).message} If it's DER, convert it to PEM: ${command}`);
+  }
 }
 
 /** Names a source for an error. Quotes only a path, because anything else may be a key. */

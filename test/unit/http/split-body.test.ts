@@ -102,6 +102,11 @@ test.each(["lines", "array"] as const)("%s refuses UTF-16 by name", (mode) => {
   }
 });
 
+test("lines refuses CR line ends, but a line may contain a CR", () => {
+  expect(() => split("lines", "a\rb\r")).toThrow("not CR");
+  expect(split("lines", "a\rb\n").map(({ value }) => String(value))).toEqual(["a\rb"]);
+});
+
 test.each([
   ["lines", (count: number) => "1\n".repeat(count)],
   ["array", (count: number) => `[${"1,".repeat(count - 1)}1]`],

@@ -43,7 +43,6 @@ const savings: readonly (readonly [string, (text: string) => string | Uint8Array
   ["with a byte-order mark", (text) => `\ufeff${text}`],
   ["with Windows line ends", (text) => text.replaceAll("\n", "\r\n")],
   ["as UTF-16", (text) => Buffer.from(`\ufeff${text}`, "utf16le")],
-  ["as UTF-16 without a mark", (text) => Buffer.from(text, "utf16le")],
   ["as big-endian UTF-16", (text) => Buffer.from(`\ufeff${text}`, "utf16le").swap16()],
   ["with other text above it", (text) => preface + text],
   ["without a line end", (text) => text.trim()],
@@ -131,6 +130,11 @@ describe("files that can't be used are refused with the reason:", () => {
   };
   const der = (pem: string): Buffer => Buffer.from(pem.replace(/-----[^-]+-----/g, ""), "base64");
 
+  test("UTF-16 without a byte-order mark", () => {
+    const paths = savedIn(directory, { ...node, cert: Buffer.from(node.cert, "utf16le") });
+    expect(refusal(paths)).toContain(`${paths.cert} is neither UTF-8 nor UTF-16 with a byte-order`);
+  });
+
   test("a missing file, and a directory", () => {
     const paths = savedIn(directory, { ca: node.ca, cert: node.cert });
     expect(refusal(paths)).toBe(`The key file ${paths.key} doesn't exist.`);
@@ -150,11 +154,9 @@ describe("files that can't be used are refused with the reason:", () => {
       cert: der(node.cert),
       key: der(node.key),
     });
-    expect(refusal(paths)).toMatch(/^The authority file .+ doesn't have a certificate in PEM form/);
-    expect(refusal({ ...paths, ca: node.ca })).toMatch(/^The certificate file .+ in PEM form/);
-    expect(refusal({ ...node, key: paths.key })).toMatch(
-      /^The key file .+ private key in PEM form/,
-    );
+    expect(refusal(paths)).toMatch(/^The authority file .+ to PEM: openssl x509/);
+    expect(refusal({ ...paths, ca: node.ca })).toMatch(/^The certificate file .+ openssl x509/);
+    expect(refusal({ ...node, key: paths.key })).toMatch(/^The key file .+ to PEM: openssl pkey/);
   });
 
   test("a certificate that was cut off or changed", () => {

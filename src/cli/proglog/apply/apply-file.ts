@@ -2,7 +2,6 @@
  * Reads a description of logs, queues and schedules from a file, applies it, and prints the
  * difference. A mistake in the file is a usage error, because nothing was done.
  */
-import { isUtf8 } from "node:buffer";
 import { createReadStream } from "node:fs";
 import { addAbortSignal } from "node:stream";
 
@@ -16,11 +15,11 @@ import { hasCode } from "../../../client/core/errors.js";
 import { partsOf } from "../../../client/core/log-base.js";
 import { onAbort } from "../../../common/abort.js";
 import type { Timer } from "../../../common/clock.js";
+import { decodeText } from "../../../common/text/decode.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { counted } from "../../../service/explain/types.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
-import { asUtf8 } from "../../../common/text/utf16.js";
 import { withUnit } from "./with-unit.js";
 
 /** The largest file that `apply` reads. */
@@ -106,7 +105,7 @@ async function textIn(path: string, { context, stopping }: Session): Promise<str
   const chunks: Buffer[] = [];
   let bytesLeft = mebibytesMax * 2 ** 20;
   try {
-    for await (const chunk of asUtf8(addAbortSignal(stopping, source))) {
+    for await (const chunk of addAbortSignal(stopping, source) as AsyncIterable<Buffer>) {
       bytesLeft -= chunk.length;
       if (bytesLeft < 0) break;
       chunks.push(chunk);
@@ -116,9 +115,7 @@ async function textIn(path: string, { context, stopping }: Session): Promise<str
     throw unreadable("file", path, error);
   }
   if (bytesLeft < 0) throw new UsageError(`The file ${path} is larger than ${mebibytesMax} MiB.`);
-  const bytes = Buffer.concat(chunks);
-  if (isUtf8(bytes) && !bytes.includes(0)) return new TextDecoder().decode(bytes);
-  throw new UsageError(`The file ${path} is neither UTF-8 nor UTF-16. Save it as UTF-8.`);
+  return decodeText(Buffer.concat(chunks), `The file ${path}`);
 }
 
 function titleOf({ log, queue, schedule, action }: SpecChange): string {

@@ -15,7 +15,8 @@ const carriageReturn = 0x0d;
  * Yields the lines of each chunk together. Reads the source only as fast as the caller takes lines.
  *
  * @throws ProglogError `record-too-large` for a line over `bytesMax`, once all earlier lines have
- *   been yielded. The field `line` is the number of the long line.
+ *   been yielded. The field `line` is the number of the long line. `invalid-request` if the only
+ *   line ends are CRs, because the whole file would become one line.
  */
 export async function* linesOf(
   source: AsyncIterable<Buffer>,
@@ -48,6 +49,11 @@ export async function* linesOf(
   }
   if (headBytes === 0) return;
   const last = Buffer.concat(head);
+  if (count === 0 && last.includes(carriageReturn)) {
+    const detail =
+      "The input has no line feed. Save the file with LF or CRLF line endings, not CR.";
+    throw new ProglogError("invalid-request", detail);
+  }
   yield [count === 0 ? withoutByteOrderMark(last) : last];
 }
 

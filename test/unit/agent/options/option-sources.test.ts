@@ -9,10 +9,11 @@ import type {
   OptionInputs,
   ResolvedOptions,
 } from "../../../../src/agent/options/option-sources.js";
+import { decodeText } from "../../../../src/common/text/decode.js";
 import { UsageError } from "../../../../src/common/usage-error.js";
 
 function resolve(
-  inputs: Partial<Omit<OptionInputs, "readFile">> & { readonly file?: string },
+  inputs: Partial<Omit<OptionInputs, "readFile">> & { readonly file?: string | Buffer },
 ): ResolvedOptions {
   const { argv = {}, env = {}, file } = inputs;
   return resolveOptions({
@@ -21,7 +22,7 @@ function resolve(
     hostname: "h",
     readFile: (path) => {
       if (path !== "node.yaml") throw Object.assign(new Error("no"), { code: "ENOENT" });
-      return file ?? "";
+      return decodeText(Buffer.from(file ?? ""), `The file ${path}`);
     },
   });
 }
@@ -143,7 +144,6 @@ describe("the options file", () => {
     ["httpPort: 1", "There is no option httpPort, but the options file node.yaml sets it."],
     ["config: other.yaml", "no option config"],
     ["__proto__: 1", "no option __proto__"],
-    ["\ufffd\ufffdv\0o\0t\0e\0r\0s\0:\0", "isn't UTF-8"],
     ["voters: 4", "voters in node.yaml can't be 4"],
     ["httpAddr:", "httpAddr in node.yaml can't be null"],
     ["\nvoters: 4", "See line 2."],
@@ -156,6 +156,14 @@ describe("the options file", () => {
     expect(() => resolve({ file })).toThrow(UsageError);
     expect(() => resolve({ file })).toThrow(message);
   });
+
+  test.each([Buffer.from("voters: 3", "utf16le"), Buffer.from("dataDir: é", "latin1")])(
+    "is refused by name if it isn't UTF-8: %#",
+    (file) => {
+      expect(() => resolve({ file })).toThrow(UsageError);
+      expect(() => resolve({ file })).toThrow(/^The file node.yaml .* Save the file as UTF-8.$/);
+    },
+  );
 
   test("must be readable", () => {
     expect(() => resolve({ argv: { config: "no.yaml" } })).toThrow("no.yaml doesn't exist.");

@@ -44,7 +44,6 @@ test.each([
   ['{ 1: s3cret, "1": b }', "duplicate key"],
   ["007: s3cret", "convert to another"],
   ["<<: { a: s3cret }", "merge key"],
-  ["a: s3cret\ufffd", "isn't UTF-8"],
   ["claims: { a: 1,50 }", "comma"],
   ["{ a: &a 05, claims: { b: *a } }", "lose digits"],
   ...[

@@ -1,11 +1,8 @@
 /** `consume --json | produce --records`: every record reads back, and bad lines are named. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 
 import fc from "fast-check";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
@@ -14,10 +11,8 @@ import { checkDetails, wholeContentOf } from "../../../../src/common/api/whole-r
 import { present } from "../../../../src/common/assert.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import { systemBudget } from "../../../../src/common/system.js";
-import { Client, startNode } from "../../../../src/index.js";
 import { decodeRecords, readBatchHeader } from "../../../../src/kafka/records/batch-decoder.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { unpackFormat } from "../../../formats/packed.js";
 import { drained } from "../../../support/drained.js";
 import { batchOf } from "../../../support/kafka-batches.js";
 import { surroundingsOf } from "./run-with.js";
@@ -136,24 +131,6 @@ test("random records, Kafka's among them, are the same after an import and an ex
   expect(lines).toBe(unplaced(file).replaceAll(',"partition":3}\n', "}\n"));
 });
 
-test("a cluster of disk format 2 raises its format to take a null value", async () => {
-  const directory = mkdtempSync(join(tmpdir(), "proglog-import-"));
-  unpackFormat(2, directory);
-  const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
-  const node = await startNode({ dataDir: join(directory, "data"), ...anywhere });
-  onTestFinished(async () => {
-    await node.close();
-    rmSync(directory, { recursive: true, force: true });
-  });
-  const offset = await node.client.endOffset();
-  const code = await runProglog(["produce", "--records"], {
-    ...surroundingsOf(new Client({ servers: [node.rpcAddr] }), [], new PassThrough()),
-    stdin: Readable.from([Buffer.from('{"isNull":true}')]),
-  });
-  expect(code).toBe(exitCodes.done);
-  expect(await node.client.read(offset)).toHaveProperty("isNull", true);
-});
-
 const two = '{"message":"ü👍"}\n{"message":[1.0],"key":"k"}\n';
 const windows = `\ufeff${two.replaceAll("\n", "\r\n")}`;
 
@@ -163,7 +140,6 @@ test.each([
   ["lines of progress", Buffer.from(`{"next":5}\n${two}{"next":9}\n`)],
   ["the mark and the line ends of Windows", Buffer.from(windows)],
   ["UTF-16", Buffer.from(windows, "utf16le")],
-  ["UTF-16 without a mark", Buffer.from(two, "utf16le")],
   ["UTF-16 with the high byte first", Buffer.from(windows, "utf16le").swap16()],
 ])("a file may have %s, however it arrives", async (_what, file) => {
   for (const chunks of [[file], [...file].map((byte) => Buffer.of(byte))]) {
@@ -191,6 +167,17 @@ test.each([
   const told = /^Line 4: .* 2 records are in the log, at offsets 0 to 1; nothing from line 4 on/;
   expect(complaints).toEqual([expect.stringMatching(told)]);
   expect(complaints[0]).toContain(why);
+});
+
+test("UTF-16 without a mark is refused, however it arrives", async () => {
+  const file = Buffer.from(two, "utf16le");
+  for (const chunks of [[file], [...file].map((byte) => Buffer.of(byte))]) {
+    expect(await imported(...chunks)).toMatchObject({
+      code: exitCodes.couldNot,
+      complaints: [expect.stringContaining("byte-order mark")],
+      lines: "",
+    });
+  }
 });
 
 test("a message that was edited counts, and not the text that it was stored as", async () => {

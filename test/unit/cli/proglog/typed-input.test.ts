@@ -48,10 +48,24 @@ test.each([
   expect(ended).toMatchObject({ code: exitCodes.done, stored: "[1]\n[2]\n" });
 });
 
-test.each(["\ufeffa\r\nb\r\n", "\ufeff日本\n", "first\n"])(
-  "%j in UTF-16 is refused",
+const utf16 = (text: string): Buffer[] => [
+  Buffer.from(text, "utf16le"),
+  Buffer.from(text, "utf16le").swap16(),
+];
+
+test.each([
+  ["--key k", "\ufeffa\r\nb\r\n", "a\nb\n"],
+  ["--key k", "\ufeff日本上", "日本上\n"],
+  ["--value-json", '\ufeff["é"]\r\n[2]\r\n', '["é"]\n[2]\n'],
+])("produce %s reads %j in UTF-16", async (flags, text, stored) => {
+  for (const input of utf16(text))
+    expect(await produce(flags, input)).toMatchObject({ code: exitCodes.done, stored });
+});
+
+test.each(["first\n", "Köln", "日本\r\n東京\r\n", "да\n1\n"])(
+  "%j in UTF-16 without a mark is refused",
   async (text) => {
-    for (const input of [Buffer.from(text, "utf16le"), Buffer.from(text, "utf16le").swap16()]) {
+    for (const input of utf16(text)) {
       const { code, stored, complaints } = await produce("--key k", input);
       expect(code).not.toBe(exitCodes.done);
       expect([stored, complaints]).toEqual(["", [expect.stringContaining("UTF-16")]]);
@@ -59,8 +73,19 @@ test.each(["\ufeffa\r\nb\r\n", "\ufeff日本\n", "first\n"])(
   },
 );
 
-test.each(["fffe00010a", "6100620a"])("the bytes %s aren't taken for UTF-16", async (hex) => {
-  expect(await produce("--key k", Buffer.from(hex, "hex"))).toHaveProperty("code", exitCodes.done);
+test.each(["ff0001", "610062", "000000006100", "4be96c6e", "610d62"])(
+  "a line with the bytes %s is stored as it is",
+  async (hex) => {
+    const ended = await run("produce --json", Buffer.from(`${hex}0a`, "hex"));
+    const { offset } = JSON.parse(ended.printed) as { offset: number };
+    expect((await cluster.client().read(offset)).value.toString("hex")).toBe(hex);
+  },
+);
+
+test("text with CR line ends is refused", async () => {
+  const { code, stored, complaints } = await produce("--key k", "a\rb\r");
+  expect(code).not.toBe(exitCodes.done);
+  expect([stored, complaints]).toEqual(["", [expect.stringContaining("not CR")]]);
 });
 
 test("a blank line of text is a record", async () => {
@@ -69,7 +94,7 @@ test("a blank line of text is a record", async () => {
 
 test.each([
   [Buffer.from('[1]\n\n"\xe9"\n[2]', "latin1"), /^Line 3: .*UTF-8/, "[1]\n"],
-  [Buffer.from("\ufeff[1]\r\n", "utf16le"), /^Line 1: .*UTF-8/, ""],
+  [Buffer.from("\ufeff[1]\n[2]", "utf16le").subarray(0, -1), /^Line 2: .*UTF-8/, "[1]\n"],
   [Buffer.from("[1]\n", "utf16le"), /^Line 1: .*UTF-8/, ""],
   ["[1]\r[2]\r", /^Line 1: .*not CR/, ""],
   ["\n[1]\n\n[\n2\n]", /^Line 4: .*one whole value/, "[1]\n"],
