@@ -315,7 +315,7 @@ export class HttpClient extends HttpLog {
    * calls may be applied in any order, unless `after` orders them.
    *
    * @throws ProglogError as `produceBatch` does, with the fields `part` and `log` if one part has
-   *   caused it; `unsafe-change` while a server runs an older release.
+   *   caused it.
    */
   produceAtomic<const Targets extends readonly BatchLog[]>(
     parts: AtomicParts<Targets>,
@@ -362,9 +362,8 @@ export class HttpClient extends HttpLog {
   /**
    * Creates a log. If the log already exists, changes the settings that are given in the options.
    *
-   * @throws ProglogError `invalid-request`, `too-many-logs`, `unsafe-change` if a member doesn't
-   *   support named logs, `outcome-unknown`, or the last error if no attempt succeeds within
-   *   `timeoutMs`; the signal's reason if aborted.
+   * @throws ProglogError `invalid-request`, `too-many-logs`, `unsafe-change`, `outcome-unknown`, or
+   *   the last error if no attempt succeeds within `timeoutMs`; the signal's reason if aborted.
    */
   async createLog(name: string, options: CreateLogOptions = {}): Promise<LogDescription> {
     return this.#logs.create(name, options);

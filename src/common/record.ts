@@ -43,7 +43,7 @@ export const recordAttributes = {
 const { hasKey, hasHeaders, isJson, hasKeyBytes, hasHeaderList, isNull, hasTime } =
   recordAttributes;
 const plainAttributes = hasKey | hasHeaders | isJson;
-/** The attributes that disk format 3 adds. */
+/** The attributes of a record's details (api/record-details.ts). */
 export const detailAttributes = hasKeyBytes | hasHeaderList | isNull | hasTime;
 const knownAttributes = plainAttributes | detailAttributes;
 const u16Max = 0xffff;

@@ -3,8 +3,8 @@
  * sent the request.
  *
  * Inside proglog, and in `ProduceBatch`, the trace's `tracestate` travels in the same text: first
- * its members, each followed by a comma, and then the `traceparent`. Release 0.2.0 reads only what
- * follows the last comma. Headers and metadata have the two parts separately.
+ * its members, each followed by a comma, and then the `traceparent`. Headers and metadata have the
+ * two parts separately.
  *
  * This file must not use Node's modules, because the client for browsers uses it too. A malformed
  * `traceparent` is ignored. It must never make a request fail.

@@ -29,7 +29,7 @@ export interface AnonymousProbe {
 }
 
 const answerMsMax = 2000;
-/** Every release has this method. It needs the lowest permission, and no leader. */
+/** This method needs the lowest permission, and no leader. */
 const request = {
   ":method": "POST",
   ":path": "/cluster.v1.ClusterService/Identify",

@@ -2,8 +2,8 @@
  * How each operation (common/api/operations.ts) travels over gRPC: its method, and the conversions
  * of its request and its answer. Clients, relays and servers share these rows.
  *
- * Never merge or rename the methods, because nodes and clients of other releases call them. As
- * proto3 has no null, an empty string or 0 often stands for a missing value.
+ * Never merge or rename the methods, because the previous release and users' stubs call them.
+ * As proto3 has no null, an empty string or 0 often stands for a missing value.
  */
 import { capApiVersion } from "../common/api/api-version.js";
 import { requireAdded } from "../common/api/cluster-change.js";
@@ -124,10 +124,7 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
     [
       (found) => ({ log: logToWire(found), isConfirmed: found.isConfirmed }),
-      ({ log: found, isConfirmed }) => ({
-        ...logFromWire(found),
-        ...(isConfirmed === true && { isConfirmed }),
-      }),
+      ({ log: found }) => logFromWire(found),
     ],
   ),
   listLogs: bind(
@@ -419,11 +416,7 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
   ),
   jobHistory: bind(log.getJobHistory, queues.historyRequest, queues.historyPage),
-  checkJobOptions: bind(
-    log.checkJobOptions,
-    [same, same],
-    [(known) => ({ hasEvents: known?.hasEvents === true }), same],
-  ),
+  checkJobOptions: bind(log.checkJobOptions, [same, same], [same, same]),
   putSchedule: bind(
     log.putSchedule,
     [schedules.putToWire, schedules.putFromWire],

@@ -48,7 +48,7 @@ function undescribedIn(error: unknown): ServiceError | undefined {
   return isServiceError(error) && describedError(error) === undefined ? error : undefined;
 }
 
-/** True if a proxy has refused the method, or an older server lacks it. Nothing was applied. */
+/** True if a proxy has refused the method. Nothing was applied. */
 export function isMethodBlocked(error: unknown): boolean {
   if (error instanceof ProglogError && error.outcome === "unknown") return false;
   return finalStatuses[undescribedIn(error)?.code ?? status.OK] !== undefined;
@@ -102,6 +102,8 @@ export function fromServiceError(
     return new ProglogError("overloaded", detail, { outcome: null, cause: thrown });
   }
   const final = finalStatuses[code];
+  if (final === "not-found" && call === "write")
+    return new ProglogError(final, details, { outcome: "not_applied", cause: thrown });
   if (final !== undefined) return new ProglogError(final, details, { cause: thrown });
   const detail = noAnswerText(details, address);
   if (call === "read") {

@@ -67,7 +67,7 @@ function takenFromText(text: string): readonly TakenId[] | null {
   try {
     return parseJson(text) as readonly TakenId[];
   } catch {
-    // An older relay has cut the text short.
+    // The rest of the error is still of use.
     return null;
   }
 }

@@ -303,7 +303,7 @@ function encodeMove({ log, name, id = 0, from, to, epoch = 0 }: CursorMove): Buf
 export function encodeBatchRequest(request: BatchRequest | Multiplexed<BatchRequest>): Buffer {
   if ("together" in request) return joined(batchesField, request.together.map(encodeBatchRequest));
   const { id, records, expectedOffset, timeoutMs, producerId, sequence, job } = request;
-  // A server that doesn't know jobs must refuse the batch. It does, because it finds no count.
+  // A batch that finishes a job has its count in the field `job`.
   const count = job === undefined ? request.count : 0;
   const finish = job && Buffer.from(WireJob.encode({ ...job, count: request.count }).finish());
   const { copies = 0, allCopies = false, isWithdrawn = false, log = 0 } = request;

@@ -103,7 +103,7 @@ export class SharedCalls {
     unary: Unary<T>,
   ): Promise<T> {
     if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(options);
-    // A node declines large records, and before 0.9.0 all reads. Each time, the stream ends.
+    // A node declines large records. Each time, the stream ends.
     const onDeclined = (): void => this.#features.refused("sharedReads");
     // A large record is read again, so the unary call gets a whole try, up to the deadline.
     const wholeTry = async (): Promise<T> => {

@@ -51,9 +51,7 @@ export class ClusterAdmin {
    * ```
    */
   async status(options: CallOptions = {}): Promise<ClusterStatus> {
-    return this.#calls.run(options, anyOf(options), async (one) =>
-      this.#calls.ask("status", {}, one),
-    );
+    return this.#calls.run(options, [], async (one) => this.#calls.ask("status", {}, one));
   }
 
   /**
@@ -63,9 +61,7 @@ export class ClusterAdmin {
    * @throws ProglogError `unavailable` if no node answers in time; the signal's reason if aborted.
    */
   async explain(options: CallOptions = {}): Promise<Explanation> {
-    return this.#calls.run(options, anyOf(options), async (one) =>
-      this.#calls.ask("explain", {}, one),
-    );
+    return this.#calls.run(options, [], async (one) => this.#calls.ask("explain", {}, one));
   }
 
   /**
@@ -132,9 +128,8 @@ export class ClusterAdmin {
    * Permanently discards a log's damaged records if neither a member nor the bucket has an intact
    * copy. Their offsets become holes. It scans the whole log, or one partition of a topic.
    *
-   * @throws ProglogError `unknown-log`; `unsafe-change` while a member runs an older release, or
-   *   after an election; `unavailable`; the signal's reason if aborted. A failed call may already
-   *   have discarded some records.
+   * @throws ProglogError `unknown-log`; `unsafe-change` after an election; `unavailable`; the
+   *   signal's reason if aborted. A failed call may already have discarded some records.
    */
   async acceptDamage(log: string, options: AcceptDamageOptions = {}): Promise<DamageReport> {
     return acceptDamage(this.#calls, log, options);
@@ -145,13 +140,6 @@ export class ClusterAdmin {
     asked: In<N>,
     options: CallOptions,
   ): Promise<Out<N>> {
-    return this.#calls.change(options, anyOf(options), async (limits) =>
-      this.#calls.ask(name, asked, limits),
-    );
+    return this.#calls.change(options, [], async (limits) => this.#calls.ask(name, asked, limits));
   }
-}
-
-/** Allows any option, because earlier releases accepted unknown options in these calls. */
-function anyOf(options: CallOptions): string[] {
-  return Object.keys({ ...options });
 }

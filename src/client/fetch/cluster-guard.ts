@@ -59,7 +59,7 @@ export class ClusterGuard {
   ): Promise<Response> {
     const { choice } = this;
     const { id } = choice;
-    // Servers before release 0.5.0 ignore the header.
+    // Reads don't have the header, and a proxy may drop it.
     if (choice.isOutvoted(server)) throw foreignError(server, "not_applied");
     const isWrite = (init.method ?? "GET") !== "GET";
     const isNamed = isWrite && id !== null && !this.#hiding.has(server);
@@ -77,7 +77,7 @@ export class ClusterGuard {
     this.lastError = problem?.retryable === true ? problem : undefined;
     const { callerClusterId, clusterId } = problem?.fields ?? {};
     const told = this.#idIn(server, response) ?? (callerClusterId === id ? clusterId : null);
-    // The program hasn't named the address that an older node redirects to.
+    // A node redirects a write without the header, to an address that the program hasn't named.
     if (typeof told === "string") choice.hear(response.redirected ? response.url : server, told);
     if (id === null || typeof told !== "string" || told === id) {
       if (problem !== undefined) throw problem;
@@ -94,14 +94,14 @@ export class ClusterGuard {
     return id;
   }
 
-  /** Every release tells its id at this path, without any right, and even if it isn't ready. */
+  /** A server reports its id at this path to any caller, even if it isn't ready. */
   async #ballotOf(server: string, signal: AbortSignal): Promise<Ballot | undefined> {
     const response = await this.#fetch(`${server}/readyz?verbose`, { signal });
     // A proxy may answer with a page of any length.
     const isJson = /[/+]json\b/.test(response.headers.get("content-type") ?? "");
     const { id, ...state } = readinessIn(isJson ? await response.text() : "{}");
     const clusterId = this.#idIn(server, response) ?? id;
-    // Gateways and older nodes tell only a name, which needn't be unique.
+    // Gateways report only a name, which needn't be unique.
     const name = response.headers.get("x-proglog-node") ?? "";
     const node = response.headers.get("x-proglog-node-id") ?? `${server} ${name}`;
     return clusterId === undefined ? undefined : { clusterId, node, ...state };

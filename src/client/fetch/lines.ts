@@ -65,8 +65,8 @@ export function linesFrom(lines: readonly string[], from: number, jumps: GapCaus
 
 /**
  * Makes the fingerprint of a record from its JSON. The digest comes from this text, because the
- * program may change the record. It has only the message, because releases differ in the other
- * fields.
+ * program may change the record. It has only the message, because a later release may add
+ * other fields.
  *
  * @throws SyntaxError, ProglogError
  */

@@ -134,7 +134,6 @@ export function recordOf(shown: unknown): HttpConsumedRecord {
   noteRead(headers);
   const record = { offset, timestampMs: Date.parse(timestamp), message: value, key, headers };
   const whole = withMethods(withDetails(record, detailsOf(marks)), isJson);
-  // An older gateway passes a stub on without its field `isRemoved`.
   return isStubMarker(whole) ? Object.assign(whole, { isRemoved: true as const }) : whole;
 }
 

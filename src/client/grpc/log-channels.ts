@@ -25,7 +25,7 @@ export function channelsOfLog(channels: RecordChannels, log: () => WhichLog): Re
   };
 }
 
-/** What a request says about a log that has been found. Release 0.1.0 knows only log 0. */
+/** What a request says about a log that has been found. The default log needs no fields. */
 export function whichLog({ id, name }: LogLookup): WhichLog {
   return id === 0 ? {} : { log: id, logName: name };
 }

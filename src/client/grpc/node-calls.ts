@@ -43,7 +43,7 @@ export interface StreamCall<Response> {
  */
 export interface ProduceBatchCall extends StreamCall<BatchResponse | Multiplexed<BatchResponse>> {
   /**
-   * Sends one batch, or several together. Only a node that supports keys accepts several together.
+   * Sends one batch, or several together.
    *
    * @returns False if the next write should wait for the event `drain`.
    */
@@ -90,7 +90,7 @@ export interface ReadRequest extends Omit<
   BatchesRequest,
   "follow" | "match" | "purgeCount" | "traceparent"
 > {
-  /** The first record from this time on, if there is one and the node can search for it. */
+  /** The first record from this time on, if there is one. */
   readonly sinceMs?: number;
 }
 

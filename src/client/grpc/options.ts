@@ -31,8 +31,7 @@ export interface ProducerLimits {
   readonly batchRecordsMax: number;
   /**
    * Maximum number of appends in flight at once, from 1 to 5; default 5. They keep their order. The
-   * limit is 1 if the cluster's disk format is below 7, the gateway runs an older release, or the
-   * producer has an id.
+   * limit is 1 if the producer has an id.
    */
   readonly appendsInFlightMax: number;
   /**

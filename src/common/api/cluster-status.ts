@@ -17,7 +17,7 @@ export interface MemberStatus {
   readonly role: "leader" | "follower" | "learner";
   /** False for a learner. */
   readonly voter: boolean;
-  /** True for a learner that was demoted on purpose. Nodes before 0.10.0 don't report it. */
+  /** True for a learner that was demoted on purpose. */
   readonly isStandby?: boolean | undefined;
   /** Its gRPC address. */
   readonly rpcAddr: string;

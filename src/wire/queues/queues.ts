@@ -106,7 +106,7 @@ function textsToWire({
 }
 
 export function putToWire(request: api.PutQueueRequest): gen.PutQueueRequest {
-  // Released clients send the edge "earliest" if they have no option, so the option is offset 0.
+  // The edge "earliest" stands for a missing option, so the option is sent as offset 0.
   const value = request.from === "earliest" ? 0 : (request.from ?? "earliest");
   return {
     ...named(request),
@@ -260,9 +260,9 @@ export function conditionFromWire({ key, lastOffset, unique }: gen.KeyCondition)
   return { key, lastOffset: last, ...(unique && { unique: uniqueOf(unique) }) };
 }
 
-/** An older server would ignore `error`, and select all dead jobs. It refuses this state. */
+/** On the wire, a selection with `error` has this state. */
 const deadWithError = "dead-with-error";
-/** The same for `keyPrefix`, with any state. */
+/** On the wire, the state of a selection with `keyPrefix` ends in this. */
 const withPrefix = "-with-prefix";
 
 export function selectionToWire<Request extends api.JobSelection>(

@@ -34,7 +34,7 @@ export class KnownPosition {
   readonly #parts: KnownPositionParts;
   #clusterId: string | null = null;
   #position = 0;
-  /** Undefined until a server reports a position. Servers before release 0.6.0 never do. */
+  /** Undefined until a server reports a position. */
   #freshUntilMs: number | undefined;
   #renewal: Promise<void> | undefined;
 

@@ -14,18 +14,6 @@ import type { LogLookup } from "../log-lookup.js";
 import type { AppendName, Delivery } from "./delivery.js";
 import { outcomeOf } from "./fence.js";
 
-/**
- * How long to retry a fence on a leader older than release 0.7.0. Such a leader can't fence an id
- * that it may have forgotten. If fencing still fails after this time, the leader has forgotten
- * newer ids too, and will reject the abandoned request because its `since` is too old.
- */
-const certaintyMs = 10 * 60 * 1000;
-
-interface Abandoned extends AppendName {
-  /** When a leader first failed to fence the request's id. */
-  doubtedMs?: number;
-}
-
 export class ProducerIds {
   readonly #log: LogLookup;
   readonly #firstId: () => string;
@@ -36,7 +24,7 @@ export class ProducerIds {
    * is kept, because fencing it also fences the lower ones. The map stays small: while an id is in
    * it, appends with other ids have to wait, so they can't add entries.
    */
-  readonly #abandoned = new Map<string, Abandoned>();
+  readonly #abandoned = new Map<string, AppendName>();
 
   constructor(log: LogLookup, firstId: () => string) {
     this.#log = log;
@@ -111,21 +99,11 @@ export class ProducerIds {
   }
 
   /** @throws ProglogError */
-  async #fence(request: Abandoned): Promise<void> {
-    const isOpen = async (sequence: number): Promise<boolean> =>
-      (await outcomeOf(this.#log, { id: request.id, sequence })) === "unknown";
+  async #fence(request: AppendName): Promise<void> {
     // If the outcome is unknown, fence the maximum sequence instead. No append uses that sequence,
-    // so a leader can fence it even if it has forgotten the id.
-    if ((await isOpen(request.sequence)) && (await isOpen(Number.MAX_SAFE_INTEGER))) {
-      const nowMs = this.#log.calls.parts.clock.now();
-      // Start the `certaintyMs` period for every abandoned request now, not just for this one. They
-      // have all been sent already, so their periods can run concurrently.
-      for (const each of this.#abandoned.values()) each.doubtedMs ??= nowMs;
-      if (nowMs - (request.doubtedMs ?? -Infinity) < certaintyMs) {
-        const detail = "With a leader older than release 0.7.0, that can take ten minutes.";
-        throw new ProglogError("overloaded", detail);
-      }
-    }
+    // so a leader can always fence it, even if it has forgotten the id.
+    if ((await outcomeOf(this.#log, request)) === "unknown")
+      await outcomeOf(this.#log, { id: request.id, sequence: Number.MAX_SAFE_INTEGER });
     this.passed(request);
   }
 }

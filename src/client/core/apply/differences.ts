@@ -3,14 +3,14 @@
  * dangerous. Nothing here asks the cluster.
  */
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
-import { newerQueueDefaults, queueDefaults } from "../../../common/api/queues/settings.js";
+import { optionalQueueDefaults, queueDefaults } from "../../../common/api/queues/settings.js";
 import type { QueueStatus } from "../../../common/api/queues/queues.js";
 import { removalDefaults } from "../../../common/api/cleaning/removal.js";
 import type { Schedule } from "../../../common/api/queues/schedules.js";
 import { ProglogError } from "../../../common/errors.js";
 import { defaultLogName } from "../log-lookup.js";
 import type { WantedQueue } from "./read-spec.js";
-import { defined, ruleIn } from "./schedule-fields.js";
+import { ruleIn } from "./schedule-fields.js";
 import { specPathOf } from "./spec.js";
 import type { ScheduleSpec, SpecChange } from "./spec.js";
 
@@ -29,7 +29,9 @@ export const logDefaults = {
 
 /** What `prune` gives a queue whose description omits the setting. An operator's pause stays. */
 const prunedDefaults: WantedQueue = Object.fromEntries(
-  Object.entries({ ...queueDefaults, ...newerQueueDefaults }).filter(([name]) => name !== "paused"),
+  Object.entries({ ...queueDefaults, ...optionalQueueDefaults }).filter(
+    ([name]) => name !== "paused",
+  ),
 );
 
 export function logDifference(
@@ -62,14 +64,12 @@ export function queueDifference(
   wanted: WantedQueue,
 ): Difference | undefined {
   const { from, ...settings } = wanted;
-  // Over gRPC, a setting that an older server lacks is `undefined`.
-  const before = old && { ...newerQueueDefaults, ...defined(old) };
   // A provisional queue still accepts `from`, so it's as dangerous as a new one.
-  if (old !== undefined && old.provisional !== true) return differenceOf(before, settings);
+  if (old !== undefined && old.provisional !== true) return differenceOf(old, settings);
   const hasRecords = log !== undefined && log.endOffset > log.startOffset;
   const danger =
     'A new queue runs all old records as jobs. Choose from: "latest" or from: "earliest".';
-  return differenceOf(before, wanted, hasRecords && from === undefined ? danger : undefined);
+  return differenceOf(old, wanted, hasRecords && from === undefined ? danger : undefined);
 }
 
 /** Like `queueDifference`, but omitted settings return to their defaults. */
@@ -95,7 +95,7 @@ export function scheduleDifference(
 
 /** Describes a queue's deletion. `fields` has the settings that differ from their defaults. */
 export function queueDeletion(old: QueueStatus): Difference {
-  const own = Object.entries(defined(old)).filter(
+  const own = Object.entries(old).filter(
     ([name, value]) => name in prunedDefaults && value !== Reflect.get(prunedDefaults, name),
   );
   const counts = (["waiting", "active", "delayed", "dead"] as const)

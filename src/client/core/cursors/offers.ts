@@ -41,7 +41,8 @@ export interface Offer {
    * don't cover appends of the same consumer, which `CursorMoves` keeps in order.
    */
   readonly gates: readonly { readonly isOpen: boolean }[];
-  isReady(): boolean;
+  /** False while the producer must send something else first. Missing if it never must. */
+  isReady?(): boolean;
   /** The records of a part, in the form that the client's `AtomicWire.join` takes. */
   recordsOf(part: number): unknown;
   settle(result: AtomicReceipt | ProglogError): void;
@@ -78,7 +79,7 @@ export class Run {
   add(offer: Offer): boolean {
     this.#share += offer.share;
     if (this.#share > 1 || this.offers.length >= this.#countMax) return false;
-    if (offer.call.isSettled || !offer.isReady()) return false;
+    if (offer.call.isSettled || offer.isReady?.() === false) return false;
     if (offer.gates.some(({ isOpen }) => !isOpen)) return false;
     for (const { lookup } of offer.parts) {
       const isSame = (this.#logs.get(lookup.name) ?? lookup) === lookup;

@@ -1,7 +1,4 @@
-/**
- * Moves a cursor to an offset, a time, the start or the end, for `setCursor`. The client finds the
- * offset itself, so this works with servers of every release.
- */
+/** Moves a cursor to an offset, a time, the start or the end, for `setCursor`. */
 import type { CursorDescription, CursorRequest } from "../../../common/api/log-description.js";
 import { ProglogError } from "../../../common/errors.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
@@ -30,8 +27,7 @@ export async function setCursor(
     throw invalid(`${what} To skip all records, use "latest".`);
   }
   const place = await beforeChange(log.place(limits));
-  // This finds a node that answers, because a change without an answer can't be repeated. It also
-  // checks the id for nodes of release 0.2.0, which don't.
+  // This also finds a node that answers, because a change without an answer can't be repeated.
   const startOffset = await beforeChange(log.startOffset(limits));
   const isOffset = typeof to === "number" && to >= 0;
   const found = isOffset ? to : to === "earliest" ? 0 : await beforeChange(offsetOf(to));

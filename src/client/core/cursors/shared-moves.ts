@@ -90,7 +90,8 @@ export class SharedMoves implements Sharing {
     this.#countMax = Math.max(2, Math.ceil(count / 2));
     const isDenied = code === "permission-denied" && !retryable;
     if (count <= 2 || !(avoidable.has(code) || isDenied)) this.#failures += 1;
-    if (code === "unsafe-change" || this.#failures >= failuresMax)
+    // With `not-found`, a proxy has said that it blocks the method.
+    if (code === "not-found" || this.#failures >= failuresMax)
       this.#calls.features.refused("sharedMoves");
   }
 }

@@ -3,7 +3,7 @@
  *
  * Latency alone proves nothing, because a slow disk or a long link is slow at any load. So there is
  * usually no limit. If a node says that it's busy, the limit keeps the latency at a share of the
- * timeout. A thin link or an older node says nothing. Then the latency must be well above its
+ * timeout. A thin link gives no such signal. Then the latency must be well above its
  * recent minimum, and the program must offer more than the cluster has recently answered. Even so,
  * the limit only keeps out what would time out. Once that has happened, it follows the latency too.
  *

@@ -1,6 +1,5 @@
 /**
  * Warns of a `runAt` that lies in the early 1970s, which is almost always a slip of the unit.
- * Releases accept such a time, so it must never be refused.
  */
 import type { Calls } from "../calls.js";
 import { messageIn } from "../error-context.js";

@@ -152,13 +152,8 @@ const lazySignal = {
 };
 
 const lazyProgress = {
-  configurable: true,
   get(this: object): (value: unknown) => void {
     return (value) => heldJobOf(this)?.report(value);
-  },
-  // Older programs may keep something of their own under this name.
-  set(this: object, value: unknown): void {
-    Object.defineProperty(this, "progress", { value, enumerable: true, writable: true });
   },
 };
 

@@ -212,24 +212,17 @@ export class Results {
     return found;
   }
 
-  /** Lets the leader search. An older server or a proxy may refuse that, and so may a token. */
+  /** Lets the leader search. A proxy may block that call, and a token may lack the permission. */
   async #search(job: PlainRecord, options: CallOptions): Promise<Found> {
     const { calls, name } = this.#log.lookup;
     if (!calls.features.has("findResult", name)) return "unsure";
-    let only: PlainRecord | undefined;
     try {
-      for (let from: number | undefined; ;) {
-        const offset = await this.#log.lookup.run(options, [], async (limits) =>
-          this.#offsetOf(job, from, limits),
-        );
-        const record = offset === null ? undefined : await this.#log.read(offset, options);
-        // The result may have been erased or deleted since.
-        if (record?.headers[resultHeader] !== this.#namesOf(job).name) return only;
-        if (!this.#mayBeEvent(record, job)) return record;
-        // A leader of release 0.7.0 also finds events. Later ones find at most one record.
-        only = from === undefined && this.#queue()?.events !== name ? record : undefined;
-        from = record.offset + 1;
-      }
+      const offset = await this.#log.lookup.run(options, [], async (limits) =>
+        this.#offsetOf(job, limits),
+      );
+      const record = offset === null ? undefined : await this.#log.read(offset, options);
+      // The result may have been erased or deleted since.
+      return record?.headers[resultHeader] === this.#namesOf(job).name ? record : undefined;
     } catch (error) {
       if (hasCode(error, "offset-trimmed")) return undefined;
       if (isTransient(error) || !(error instanceof ProglogError)) throw error;
@@ -240,13 +233,12 @@ export class Results {
 
   async #offsetOf(
     { offset: job, key, timestampMs: fromMs }: PlainRecord,
-    start: number | undefined,
     limits: Deadline,
   ): Promise<number | null> {
     const { lookup } = this.#log;
     const queueId = present(this.#queue()?.id, "a queue is found before its results");
     const search = { ...(await lookup.place(limits)), queueId, job, key, fromMs };
-    let from = start;
+    let from: number | undefined;
     do {
       const { offset, next } = await lookup.calls.ask("findResult", { ...search, from }, limits);
       if (next === null) return offset;

@@ -3,7 +3,7 @@
  * consumer, because a page shows no progress while it waits for the bucket.
  *
  * If the request is refused, or its answer is incomplete, a consumer takes over. That has the rules
- * for trims, damage, slow links and older releases.
+ * for trims, damage and slow links.
  */
 import type { KeyReadRequest } from "../../../common/api/keys/keys.js";
 import { ProglogError } from "../../../common/errors.js";

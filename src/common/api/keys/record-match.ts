@@ -1,6 +1,5 @@
 /**
- * Says which records of a batch a reader wants. A node picks them with this, and a client checks
- * with it that the node has done so.
+ * Finds the records of a batch that a reader wants.
  *
  * Invariant: a text matches only if all its bytes are in the value of one record.
  */
@@ -12,7 +11,6 @@ import {
   textBytesAt,
   valuePosition,
 } from "../../record.js";
-import { finish } from "../../work-budget.js";
 import type { Steps } from "../../work-budget.js";
 import type { RecordMatch } from "./keys.js";
 
@@ -59,12 +57,6 @@ export function addToSpans(spans: Span[], span: Span): void {
   const last = spans.at(-1);
   if (last?.end === span.start) [last.count, last.end] = [last.count + span.count, span.end];
   else spans.push(span);
-}
-
-/** True if every record matches. */
-export function hasOnlyMatches(records: Buffer, match: RecordMatch): boolean {
-  const [span] = finish(spansIn(records, match));
-  return (span === undefined ? 0 : span.end - span.start) === records.length;
 }
 
 function hasKey(records: Buffer, position: number, isWanted: (rawKey: string) => boolean): boolean {

@@ -1,6 +1,6 @@
 /**
  * The text that a queue keeps of a job's last error: its message, then a line `--`, then details.
- * Nodes store it as it is, so it needs no disk format, and any worker may leave out the details.
+ * Nodes store it as it is, and any worker may leave out the details.
  */
 
 /** A node cuts off what is longer. */

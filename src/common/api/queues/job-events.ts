@@ -31,7 +31,7 @@ export interface JobEvent {
   readonly worker?: string;
   /** The message of the error, unless the job is done. */
   readonly error?: string;
-  /** That error's name and code, and its causes, each on a line. It needs disk format 10. */
+  /** That error's name and code, and its causes, each on a line. */
   readonly errorDetails?: string;
   /** The first record of the append that has finished the job, if there was one. */
   readonly result?: { readonly log: string; readonly offset: number };

@@ -189,7 +189,7 @@ export interface Taken<Item = JobRecord> {
   readonly isLimited?: boolean | undefined;
   /** True if the queue has tenants, so the worker should settle a job before it takes another. */
   readonly hasTenants?: boolean | undefined;
-  /** Those leases in `done` that had ended. Without it, an older server has ignored `done`. */
+  /** Those leases in `done` that had ended. Missing if the request has no `done`. */
   readonly lost?: readonly string[] | undefined;
 }
 

@@ -68,7 +68,7 @@ export interface SchedulesRequest extends Omit<InSchedule, "name"> {
   readonly after?: string | undefined;
   /** From 1 to 1000, the default. */
   readonly limit?: number | undefined;
-  /** Only the schedule with this name, with its `content`. Release 0.4.0 doesn't know this. */
+  /** Only the schedule with this name, with its `content`. */
   readonly name?: string | undefined;
 }
 
