@@ -1,11 +1,10 @@
 /**
- * Converts batches for readers that don't know the newest disk format, and would refuse them.
+ * Converts batches for gRPC readers that don't ask for the newest encoding of records.
  *
- * Below format 4, a reader gets a stub for each offset of a hole. Below format 3, it gets no key
- * instead of a binary one, the last text of each header, an empty value instead of null, and no
- * producer's time. Every other record keeps its bytes.
+ * A reader that can't decode holes gets a stub for each of their offsets. One that can't decode
+ * details gets no key instead of a binary one, the last text of each header, an empty value instead
+ * of null, and no producer's time. Every other record keeps its bytes.
  */
-import { formatFor } from "./formats.js";
 import { stubAt, withStubs } from "./holes.js";
 import {
   decodeRecord,
@@ -17,14 +16,17 @@ import {
 } from "./record.js";
 import type { RecordBatch } from "./record.js";
 
+/** The lowest value of `format` in a `ConsumeBatches` request that allows each feature. */
+export const recordEncodingFor = { details: 3, holes: 4 } as const;
+
 const sliceCount = 1024;
 
-/** Yields a well-formed batch as a reader that knows this format takes it, a part at a time. */
-export function* batchesFor(format: number, stored: RecordBatch): Generator<RecordBatch, void> {
-  if (format < formatFor.holes && isRemoved(stored)) {
-    // The value is empty, not null. A typed loop of release 0.3.0 would hand a null to its program.
+/** Yields a well-formed batch in the reader's encoding, a part at a time. */
+export function* batchesFor(encoding: number, stored: RecordBatch): Generator<RecordBatch, void> {
+  if (encoding < recordEncodingFor.holes && isRemoved(stored)) {
+    // The value is empty, not null. A reader that doesn't know stubs would pass a null on as data.
     for (const stubs of withStubs(stored)) yield* olderBatches(stubs);
-  } else if (format < formatFor.details) yield* olderBatches(stored);
+  } else if (encoding < recordEncodingFor.details) yield* olderBatches(stored);
   else yield stored;
 }
 

@@ -16,9 +16,8 @@ import type { KeyMatch, RecordMatch } from "../../common/api/keys/keys.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { formatFor } from "../../common/formats.js";
 import { withStubs } from "../../common/holes.js";
-import { batchesFor, olderBatches } from "../../common/older-records.js";
+import { batchesFor, olderBatches, recordEncodingFor } from "../../common/older-records.js";
 import type { Steps, Lane } from "../../common/work-budget.js";
 import { batchWork, decodeBatch, isHole, recordWork, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -322,8 +321,8 @@ function matchFrom(request: ConsumeBatchesRequest): RecordMatch | undefined {
   const { contains, gaps, format = 0 } = request;
   const keys = keysFrom(request);
   const match = contains === undefined ? keys : searchOf(keys, contains);
-  // The conversion for older readers needs consecutive offsets.
-  return gaps === true && format >= formatFor.details ? match && { ...match, gaps } : match;
+  // The conversion to the old encoding needs consecutive offsets.
+  return gaps === true && format >= recordEncodingFor.details ? match && { ...match, gaps } : match;
 }
 
 /** @throws ProglogError `invalid-request` */
@@ -374,7 +373,7 @@ async function sendBatches(
   { follow, format = 0 }: ConsumeBatchesRequest,
 ): Promise<void> {
   const { log, signal } = from;
-  const encode = format < formatFor.details ? asOlderBatches : asBatches;
+  const encode = format < recordEncodingFor.details ? asOlderBatches : asBatches;
   // Holes cut a log into tiny batches, and a write for each would cost more than its records.
   let hasHoles = false;
   try {

@@ -1,5 +1,5 @@
 /**
- * A real node with a compacted log: older and foreign readers, a gateway, and both kinds of backup.
+ * A real node with a compacted log: foreign readers, a gateway, and both kinds of backup.
  * The log has holes at its start, inside and at its end.
  */
 import { execFile } from "node:child_process";
@@ -57,10 +57,7 @@ function recordsIn({ offset, count, records }: Message) {
   return [...decodeBatch({ ...batch, timestampMs: 0 })];
 }
 
-test.each([
-  ["0.1.0 and 0.2.0", {}],
-  ["0.3.0", { format: 3 }],
-])("the request of the clients of %s gets every offset, with stubs", async (_, terms) => {
+test.each([{}, { format: 3 }])("the request %j gets every offset, with stubs", async (terms) => {
   const client = new StubClient(ownProto, "log.v1.Log", cluster.node(0).rpcAddr);
   onTestFinished(() => client.close());
   const stream = new Collected(client.read("ConsumeBatches", terms));
@@ -68,7 +65,7 @@ test.each([
   const records = stream.messages.flatMap(recordsIn);
   expect(records.map(({ offset }) => offset)).toEqual([...Array(9).keys()]);
   expect(records.filter((one) => !isStub(one)).map(({ offset }) => offset)).toEqual(kept);
-  // Their typed loops stop only at a value that is neither JSON nor null.
+  // A reader that doesn't know stubs would pass a null on as data.
   expect(records.filter(({ isNull }) => isNull)).toEqual([]);
 });
 

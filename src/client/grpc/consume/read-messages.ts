@@ -3,7 +3,7 @@
  * node gets the same requests from both.
  */
 import { ProglogError } from "../../../common/errors.js";
-import { formatFor } from "../../../common/formats.js";
+import { recordEncodingFor } from "../../../common/older-records.js";
 import type { LogRecord } from "../../../common/record.js";
 import type {
   ConsumeBatchesRequest,
@@ -21,7 +21,7 @@ export function batchesRequestToWire(asked: BatchesRequest): ConsumeBatchesReque
     follow,
     log,
     logName,
-    format: formatFor.holes,
+    format: recordEncodingFor.holes,
     purgeCount: purgeCount === undefined ? undefined : BigInt(purgeCount),
     ...match,
   };

@@ -1,4 +1,4 @@
-/** Readers over gRPC cross holes: new ones as they are, older ones as stubs. */
+/** Readers over gRPC cross holes: as they are, or as stubs, depending on `format`. */
 import type { ClientReadableStream } from "@grpc/grpc-js";
 import { ServerWritableStreamImpl } from "@grpc/grpc-js/build/src/server-call.js";
 import { expect, onTestFinished, test, vi } from "vitest";

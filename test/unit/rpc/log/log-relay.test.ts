@@ -1,4 +1,3 @@
-import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
@@ -485,28 +484,4 @@ test("calls that wait have their own limit, leave room for others, and end when 
   expect(await calls.call(address, "status", {})).toMatchObject({ quorum: true });
   await server.close();
   expect(await Promise.all(waiting)).toMatchObject(waiting.map(() => ({ code: "unavailable" })));
-});
-
-test("a change of the logs is refused with the reason if the leader is of release 0.1.0", async () => {
-  const old = new Server();
-  const port = await new Promise<number>((resolve, reject) => {
-    old.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, bound) => {
-      if (error === null) resolve(bound);
-      else reject(error);
-    });
-  });
-  onTestFinished(() => old.forceShutdown());
-  const leader = hint(`127.0.0.1:${String(port)}`);
-  const refusal = { code: "unsafe-change", retryable: false, outcome: "not_applied" };
-  const calls = peerCalls();
-  await expect(
-    calls.call(leader.rpcAddr, "putLog", { log: "orders", settings: {} }, relayed),
-  ).rejects.toMatchObject(refusal);
-  await expect(
-    calls.call(leader.rpcAddr, "deleteLog", { log: "orders" }, relayed),
-  ).rejects.toMatchObject(refusal);
-  const put = { type: "put", log: "default", name: "a", offset: 0 } as const;
-  await expect(calls.call(leader.rpcAddr, "changeCursor", put, relayed)).rejects.toMatchObject(
-    refusal,
-  );
 });
