@@ -524,8 +524,8 @@ function isNewer(a: ClusterStatus, b: ClusterStatus): boolean {
 }
 
 /**
- * True unless a member reports that it's unfit. Releases before 0.9.0 don't report that. A follower
- * stays unfit for a while after its problem has ended, so it can serve again once it has caught up.
+ * True unless a member reports that it's unfit. A follower stays unfit for a while after its
+ * problem has ended, so it can serve again once it has caught up.
  */
 function canServe(status: ClusterStatus, newest: ClusterStatus): boolean {
   const { node, leader, members, appliedIndex } = status;

@@ -169,7 +169,7 @@ export const gaugeTable: GaugeTable<NodeReading> = {
     read: (node) => node.idempotencyKeyCount,
   },
   proglog_idempotency_keys_max: {
-    help: "Idempotency keys that the cluster can remember in its disk format.",
+    help: "Idempotency keys that the cluster can remember.",
     read: (node) => node.idempotencyKeyCountMax,
   },
   proglog_idempotency_key_oldest_seconds: {

@@ -206,6 +206,6 @@ export function doneLines(dataDir: string, recovered: Recovered): string[] {
     ...bucketLines(recovered),
     ...keptLines(dataDir, recovered),
     "Start the node, with the other nodes in --join. Then empty their directories, and start them",
-    "with --join too. Restart gateways older than 0.5.0, which stay with the old cluster.",
+    "with --join too.",
   ];
 }

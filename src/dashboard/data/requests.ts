@@ -142,9 +142,8 @@ async function withTicket(path: string): Promise<string> {
     const { ticket } = parseJson(await (await request("ticket")).text()) as { ticket: string };
     return `${path}${path.includes("?") ? "&" : "?"}ticket=${encodeURIComponent(ticket)}`;
   } catch (error) {
-    const { code } = problemOf(error);
-    // The leader runs an older release, or so does the node behind a load balancer.
-    if (code === "unsafe-change" || code === "not-found") return path;
+    // A proxy may not pass /ticket on.
+    if (problemOf(error).code === "not-found") return path;
     return unsent(error);
   }
 }

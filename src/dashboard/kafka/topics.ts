@@ -1,7 +1,4 @@
-/**
- * Fetches topics and Kafka's groups, and says which partitions something covers.
- * A topic's partitions come from the list of logs, which nodes of every release have.
- */
+/** Fetches topics and Kafka's groups, and says which partitions something covers. */
 import { partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { pathOf } from "../data/address.js";

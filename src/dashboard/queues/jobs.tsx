@@ -3,7 +3,6 @@
  * The page asks before it drops a job, and before it changes all jobs at once.
  */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
 
 import { errorSummary, jobErrorOf } from "../../common/api/queues/job-error.js";
 import type { LogDescription } from "../../common/api/log-description.js";
@@ -71,13 +70,11 @@ interface JobsProps extends InQueue {
   readonly list: keyof typeof lists;
 }
 
-/** The retries and the planned jobs, or one list if the leader is too old to tell them apart. */
+/** The retries and the planned jobs. */
 export function DelayedJobs(props: InQueue): VNode {
-  const [isOlder, setOlder] = useState(false);
-  if (isOlder) return <Jobs key="all" {...props} list="delayed" />;
   return (
     <>
-      <Jobs {...props} list="retries" onOlder={() => setOlder(true)} />
+      <Jobs {...props} list="retries" />
       <Jobs {...props} list="planned" />
     </>
   );
@@ -109,7 +106,7 @@ export function jobPath(
 }
 
 /** The table of jobs. */
-export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNode {
+export function Jobs(props: JobsProps): VNode {
   const { queue, list } = props;
   const { state, title, part } = lists[list];
   // The retries share their page with the planned jobs.
@@ -128,10 +125,6 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
   };
   const path = pathOf(["logs", queue.log, "queues", queue.name, state], parameters);
   const polled = usePoll(path, async (round) => pageOf(await round.text(path)));
-  useEffect(() => {
-    // A leader that only lacks `keyPrefix` can tell retries apart.
-    if (polled.problem?.code === "unsafe-change" && !keyPrefix) props.onOlder?.();
-  });
   const next = polled.value?.next ?? undefined;
   const hasJobs =
     part || key || keyPrefix || error

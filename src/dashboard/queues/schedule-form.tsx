@@ -92,9 +92,7 @@ export function ChangeSchedule(props: InLog & { readonly schedule: Schedule }): 
 async function find(log: LogDescription, name: string): Promise<ListedSchedule | undefined> {
   const path = pathOf(["logs", log.name, "schedules"], { logId: log.id, schedule: name });
   const answer = await request(path).catch(unsent);
-  const [found] = (parseJson(await answer.text()) as SchedulesPage).schedules;
-  if (found === undefined || found.content !== undefined) return found;
-  throw wrongInput("A member runs a release that is too old for this. Upgrade it first.");
+  return (parseJson(await answer.text()) as SchedulesPage).schedules[0];
 }
 
 /** @returns A sentence about the next run. */

@@ -7,7 +7,7 @@ import { useState } from "preact/hooks";
 
 import { partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
-import { newerQueueDefaults, queueDefaults } from "../../common/api/queues/settings.js";
+import { optionalQueueDefaults, queueDefaults } from "../../common/api/queues/settings.js";
 import type { QueueStatus } from "../../common/api/queues/queues.js";
 import { Action, useRefusal } from "../components/actions.js";
 import { Card, Facts, fieldOf } from "../components/basics.js";
@@ -20,7 +20,7 @@ import { queueFields } from "../data/settings.js";
 import { TurnOffEvents } from "./events.js";
 
 const suggestionsMax = 20;
-const { events: _, ...defaults } = { ...queueDefaults, ...newerQueueDefaults };
+const { events: _, ...defaults } = { ...queueDefaults, ...optionalQueueDefaults };
 
 interface InLogs {
   /** The log of the page. Without it, the user names one. */
@@ -125,7 +125,7 @@ interface OfQueue {
 
 function tenantFacts(queue: QueueStatus): [string, string][] {
   const { tenantSeparator, tenantActiveMax, tenantIntervalMs } = {
-    ...newerQueueDefaults,
+    ...optionalQueueDefaults,
     ...queue,
   };
   if (tenantSeparator === null) return [["Tenant separator", "off"]];
@@ -139,7 +139,7 @@ function tenantFacts(queue: QueueStatus): [string, string][] {
 /** The settings of a queue. */
 export function QueueSettings(props: OfQueue): VNode {
   const { queue } = props;
-  const { only, activeMax, startsMax, startsPerMs } = { ...newerQueueDefaults, ...queue };
+  const { only, activeMax, startsMax, startsPerMs } = { ...optionalQueueDefaults, ...queue };
   const starts = `${count(startsMax)} in ${duration(startsPerMs)}`;
   const tools = (
     <>

@@ -240,11 +240,6 @@ describe("logs and queues", () => {
     expect(await stage.send("GET", path)).toMatchObject({ waiting: 1, delayed: 1 });
     await stage.press(stage.link("Schedules"));
     await stage.shows("#schedules tbody", /^yearly\s+@yearly/);
-
-    const json = { code: "unsafe-change", detail: "A node runs an older release." };
-    await page.route(/hasFailed/, async (route) => route.fulfill({ status: 409, json }));
-    await stage.press(stage.link("Delayed 1"));
-    await stage.shows("#jobs", /^Delayed jobs[^]*later/);
   });
 
   test("says that an index is still being built, or jobs are still being counted", async () => {

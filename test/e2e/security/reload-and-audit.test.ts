@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { ClusterServiceClient } from "../../../src/gen/cluster/v1/cluster.js";
 import { Client } from "../../../src/index.js";
 import type { Tables } from "../../../src/kafka/wire/messages.js";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import { bindings } from "../../../src/wire/bindings.js";
 import { credentialsWith } from "../../../src/wire/credentials.js";
 import { forwardedKey } from "../../../src/wire/node-connection.js";
@@ -100,7 +101,7 @@ test("the trail has changes, failures and backups, but no reads, appends, keys o
       cluster.leader.rpcAddr,
       credentialsWith({ token: tokenOf("admin") }),
     );
-    await client.backup({ format: 7 }).toArray();
+    await client.backup({ format: formatVersionMax }).toArray();
     client.close();
     await send("POST", "/erasures", { key: "private-key" });
     await ask(cluster.gateway, "/Data?key=private-key", "private-wrong-token");

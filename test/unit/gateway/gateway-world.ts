@@ -88,8 +88,6 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
   /** The addresses that the name `cluster:1` stands for. */
   resolved: string[] = [];
   startOffset = 0;
-  /** Whether the log keeps an index by key. Undefined: the members have release 0.1.0. */
-  keys: boolean | undefined = true;
   /** The conditions of all appends. */
   readonly conditions: (readonly KeyCondition[] | undefined)[] = [];
   openStreams = 0;
@@ -241,13 +239,7 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
 
   async #describe(rpcAddr: string, name: string): Promise<LogDescription> {
     const { endOffset } = this.#ours(rpcAddr);
-    if (this.keys === undefined) throw new ProglogError("not-found", "There is no such method.");
-    const kept = {
-      bytes: 0,
-      retentionBytes: 0,
-      retentionMs: 0,
-      ...(this.keys ? { keys: true } : {}),
-    };
+    const kept = { bytes: 0, retentionBytes: 0, retentionMs: 0, keys: true };
     const { startOffset } = this;
     return Promise.resolve({ name, id: 0, startOffset, endOffset, ...kept } as LogDescription);
   }

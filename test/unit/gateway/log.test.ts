@@ -566,18 +566,9 @@ test("reads by key go on after the last progress if a member fails", async () =>
   await stream.return();
 });
 
-test("members that don't know keys never get a filtered read or a condition", async () => {
+test("an append's conditions reach the leader", async () => {
   const { log, world } = await begin(new GatewayWorld(1));
   const ifUnchanged = [{ key: "a", lastOffset: null }];
-  const page = { from: { kind: "earliest" }, match: { key: "7" }, limit: 1, bytesMax: 1 } as const;
-  for (const keys of [undefined, false]) {
-    world.keys = keys;
-    expect(await failureOf(log.list(page))).toMatchObject({ code: "keys-not-kept" });
-    const refused = await failureOf(log.produce({ ...append, ifUnchanged }));
-    expect(refused).toMatchObject({ code: "keys-not-kept", outcome: "not_applied" });
-  }
-  expect(world.conditions).toEqual([]);
-  world.keys = true;
   await log.produce({ ...append, ifUnchanged });
   expect(world.conditions).toEqual([ifUnchanged]);
 });

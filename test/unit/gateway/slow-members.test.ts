@@ -120,7 +120,6 @@ test.each([
     const { log, after, world } = await start(1, () => 1);
     const batch = { offset: at, count: 1, timestampMs: 1, records: encodeRecords([{ value }]) };
     world.answers.readKey = async () => ({ batches: [batch], isWhole });
-    world.answers.findLog = async () => ({ keys: true }) as never;
     const read = log.list({ ...page, match: { key: "k", last: 1 } });
     await after(50, read);
     expect(await read).toMatchObject(

@@ -1,4 +1,4 @@
-/** The histogram writes what prom-client's does, which earlier releases used. */
+/** The histogram writes what prom-client's does. */
 import fc from "fast-check";
 import * as prom from "prom-client";
 import { expect, test } from "vitest";

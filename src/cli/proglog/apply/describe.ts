@@ -19,7 +19,7 @@ import { hasCode } from "../../../client/core/errors.js";
 import { partsOf } from "../../../client/core/log-base.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import { settingNames } from "../../../common/api/log-settings.js";
-import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queues/settings.js";
+import { optionalQueueDefaults, queueSettingNames } from "../../../common/api/queues/settings.js";
 import { mapConcurrent } from "../../../common/map-concurrent.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
@@ -29,7 +29,7 @@ import { withUnit } from "./with-unit.js";
 type Entries = (readonly [string, unknown])[];
 
 /** With `paused: false` in the file, each deployment would undo an operator's pause. */
-const unmentioned = { ...logDefaults, ...newerQueueDefaults, paused: false };
+const unmentioned = { ...logDefaults, ...optionalQueueDefaults, paused: false };
 
 export async function describe(session: Session, isJson: boolean): Promise<number> {
   const { client, output, timeoutMs, stopping: signal } = session;

@@ -207,18 +207,17 @@ async function saveCluster(copying: Copying): Promise<Saved> {
       if (isRefusal(error) || !target.canStartAgain()) throw error;
     }
     if (!source.servers.haveAllFailed([...failures.keys()])) continue;
-    const errors = [...failures.values()];
-    const isFinal = errors.every(({ code }) => code === "not-found");
-    if (isFinal || !(await backOffBeforeRetry(clock, roundPauseMs, deadline)))
-      throw clearest(errors);
+    if (!(await backOffBeforeRetry(clock, roundPauseMs, deadline)))
+      throw clearest([...failures.values()]);
     failures = new Map();
   }
 }
 
-/** The error of a node that has answered explains more than that of a node that is down or old. */
+/** The error of a node that has answered explains more than that of a node that is down. */
 function clearest(errors: readonly SourceError[]): SourceError {
-  const rank = ({ code }: SourceError): number => ["unavailable", "not-found"].indexOf(code);
-  return errors.reduce((best, error) => (rank(error) < rank(best) ? error : best));
+  return errors.reduce((best, error) =>
+    best.code === "unavailable" && error.code !== "unavailable" ? error : best,
+  );
 }
 
 async function saveLog(copying: Copying): Promise<Saved> {

@@ -93,8 +93,7 @@ async function inTime<T>(message: Promise<T>, parts: ClusterSourceParts): Promis
   } catch (thrown) {
     signal.throwIfAborted();
     const { code, message: why, fields } = fromServiceError(thrown, "read");
-    const old = "It runs a release before 0.3.0. Upgrade a node, or back up each log with --log.";
-    const detail = `No backup from the node at ${address}. ${code === "not-found" ? old : why}`;
+    const detail = `No backup from the node at ${address}. ${why}`;
     throw new SourceError(code, detail, { outcome: null, fields });
   } finally {
     timer.cancel();

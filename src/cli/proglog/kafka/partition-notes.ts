@@ -12,7 +12,7 @@ import type { Session } from "../command.js";
 /** Maximum number of queues that get a note. */
 const notesMax = 5;
 
-/** The number of partitions of each topic. Counting the logs works with nodes of every release. */
+/** The number of partitions of each topic. */
 export function partitionCounts(logs: readonly LogDescription[]): Map<string, number> {
   const counts = new Map<string, number>();
   for (const { name } of logs) counts.set(topicOf(name), (counts.get(topicOf(name)) ?? 0) + 1);

@@ -2,7 +2,7 @@
  * A queue's settings on the command line: the flags of `queues set`, and the lines of
  * `queues show`. Both follow the table of settings.
  */
-import { newerQueueDefaults, queueSettingRows } from "../../../common/api/queues/settings.js";
+import { queueSettingRows } from "../../../common/api/queues/settings.js";
 import type { QueueSettingRow } from "../../../common/api/queues/settings.js";
 import type { QueueSettings } from "../../../common/api/queues/queues.js";
 import { formatDuration } from "../../../common/text/duration.js";
@@ -42,8 +42,7 @@ function valueOf(split: SplitArguments, flag: string, row: QueueSettingRow): unk
 /** Each setting as the name of its flag, and its value. */
 export function settingLines(queue: QueueSettings): string[][] {
   return flagged(queueSettingRows(...leading, "only")).map(({ name, kind, flag }) => {
-    // An older server lacks the newer settings.
-    const value = queue[name] ?? (Reflect.get(newerQueueDefaults, name) as string | null);
+    const value = queue[name];
     if (kind === "duration") return [flag.name, formatDuration(Number(value))];
     if (kind === "switch") return [flag.name, value === true ? "yes" : "no"];
     return [flag.name, kind === "limit" && value === 0 ? "no limit" : String(value ?? "off")];

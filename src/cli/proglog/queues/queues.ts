@@ -8,7 +8,6 @@ import type { Argv, Options } from "yargs";
 import { UsageError } from "../../../common/usage-error.js";
 import type { ClientLog } from "../../../client/grpc/client-log.js";
 import type { QueueStatus } from "../../../common/api/queues/queues.js";
-import { newerQueueDefaults } from "../../../common/api/queues/settings.js";
 import { queueRanges } from "../../../common/api/queues/queues.js";
 import { ProglogError } from "../../../common/errors.js";
 import { counted } from "../../../service/explain/types.js";
@@ -277,10 +276,9 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   }
   await print(JSON.stringify(after), statusLines(after));
   if (from !== undefined) context.complain(`--from is ignored, because ${name} exists.`);
-  const old = { ...newerQueueDefaults, ...before };
   if (
     Object.entries(wanted).every(
-      ([setting, value]) => (Reflect.get(old, setting) ?? null) === value,
+      ([setting, value]) => (Reflect.get(before, setting) ?? null) === value,
     )
   ) {
     context.complain(`Nothing changed: ${name} already has these settings.`);

@@ -157,8 +157,7 @@ async function withContent(
   const { schedules } = await calls.run({ timeoutMs, signal }, [], async (limits) =>
     calls.ask("listSchedules", { log, name }, limits),
   );
-  // Release 0.4.0 ignores the name.
-  return schedules.find((schedule) => schedule.name === name);
+  return schedules[0];
 }
 
 async function list(

@@ -1,8 +1,4 @@
-/**
- * Finds the partitions of a topic, and says so if a command covers only the first of them.
- *
- * Both use the list of logs, which every release with topics has.
- */
+/** Finds the partitions of a topic, and says so if a command covers only the first of them. */
 import { partitionName, topicOf } from "../../../common/api/log-description.js";
 import type { LogDescription } from "../../../common/api/log-description.js";
 import { mayHaveHoles } from "../../../common/api/record-count.js";
