@@ -30,7 +30,7 @@ const waitMs = { type: "integer", minimum: 0, maximum: removalWaitMsMax } as con
 const pageLimit = { type: "integer", minimum: 1, maximum: 1000 } as const;
 const problems: readonly ErrorCode[] = [
   ...(["unknown-log", "not-leader", "no-leader", "no-quorum", "cannot-confirm"] as const),
-  ...(["unavailable", "unsafe-change"] as const),
+  "unavailable",
 ];
 const changeProblems: readonly ErrorCode[] = [
   ...problems,
@@ -58,7 +58,7 @@ const compact = jsonRoute({
     },
   },
   responses: { 200: { description: "How far the pass is", content: json(schema("Compaction")) } },
-  problems: changeProblems,
+  problems: [...changeProblems, "unsafe-change"],
   async answer(exchange, given, log = "") {
     const request = { ...given, log };
     if (given.waitMs !== undefined) return [200, await exchange.call("compactLog", request)];
@@ -146,7 +146,7 @@ const acceptDamage = jsonRoute({
     },
   },
   responses: { 200: { description: "What has been found so far", content: json(damageReport) } },
-  problems: [...changeProblems, "overloaded"],
+  problems: [...changeProblems, "unsafe-change", "overloaded"],
   async answer(exchange, given, log = "") {
     return [200, await exchange.call("acceptDamage", { ...given, log })];
   },

@@ -32,7 +32,7 @@ const fromSchema = {
 const waitSchema = { type: "integer", minimum: 0, maximum: 300_000 } as const;
 
 const changeProblems: readonly ErrorCode[] = [
-  ...(["unknown-log", "unknown-cursor", "cursor-taken", "unsafe-change"] as const),
+  ...(["unknown-log", "unknown-cursor", "cursor-taken"] as const),
   ...(["no-leader", "no-quorum", "cannot-confirm", "unavailable", "outcome-unknown"] as const),
 ];
 const bodyProblems: readonly ErrorCode[] = ["record-too-large", "unsupported-media-type"];

@@ -9,7 +9,7 @@ import { jsonRoute } from "../routes/json-route.js";
 import type { Route } from "../routes/route-table.js";
 import { ticketParameter } from "../routes/ticket-routes.js";
 
-const nodeProblems: readonly ErrorCode[] = ["cannot-confirm", "unavailable", "unsafe-change"];
+const nodeProblems: readonly ErrorCode[] = ["cannot-confirm", "unavailable"];
 const leaderProblems: readonly ErrorCode[] = [...nodeProblems, "no-leader", "no-quorum"];
 
 /** URLs drop the segments `.` and `..`, and some proxies decode a slash. */

@@ -27,8 +27,11 @@ const commonParameters = [
 ] as const;
 
 const problems: readonly ErrorCode[] = [
-  ...(["unknown-log", "keys-not-kept", "data-damaged"] as const),
-  ...(["cannot-confirm", "unavailable", "unsafe-change"] as const),
+  "unknown-log",
+  "keys-not-kept",
+  "data-damaged",
+  "cannot-confirm",
+  "unavailable",
 ];
 const shortPages =
   "A page ends early at 4 MiB or after about half a second, so it can be empty although `next` " +

@@ -56,16 +56,9 @@ function schemaOf(row: QueueSettingRow): object {
   return row.kind === "switch" ? { type: "boolean" } : { oneOf: [text, { type: "null" }] };
 }
 
-function settingSchemas(isWanted: (row: QueueSettingRow) => boolean): Record<string, object> {
-  const rows = queueSettingRows().filter(isWanted);
-  return Object.fromEntries(rows.map((row) => [row.name, schemaOf(row)]));
-}
-
-/** Release 0.5.0 promises these in every status of a queue. Later settings are optional. */
-const requiredSettings = settingSchemas(({ since }) => since <= 5);
-const laterSettings = settingSchemas(({ since }) => since > 5);
-
-export const queueSettings = { ...requiredSettings, ...laterSettings } as {
+export const queueSettings = Object.fromEntries(
+  queueSettingRows().map((row) => [row.name, schemaOf(row)]),
+) as {
   readonly [Name in QueueSettingName]: SchemaOf<(typeof settingsTable)[Name]>;
 };
 
@@ -428,7 +421,7 @@ export const schemas = {
   }),
   Queue: objectOf(
     {
-      ...{ log: text, name: text, id: integer, ...requiredSettings },
+      ...{ log: text, name: text, id: integer, ...queueSettings },
       ...{ waiting: integer, active: integer, delayed: integer, dead: integer, done: integer },
       skipped: {
         ...integer,
@@ -438,7 +431,6 @@ export const schemas = {
       workers: { type: "array", items: objectOf({ name: text, active: integer }) },
     },
     {
-      ...laterSettings,
       erased: { ...integer, description: "How many of the skipped jobs were erased, if any" },
       counting: { const: true, description: "Some delayed jobs still count as waiting" },
       provisional: { const: true, description: "It takes the first options, even with ifNew" },

@@ -122,7 +122,7 @@ const put = jsonRoute({
     },
   },
   responses: { 200: queueAnswer, 201: { ...queueAnswer, description: "The new queue" } },
-  problems,
+  problems: [...problems, "unsafe-change"],
   async answer(exchange, given, log = "", name = "") {
     if (given.events === "") throw invalid("events must be the name of a log, or null.", "events");
     const { id, logId: ofLog, from, ifNew, ticket, ...settings } = given;
@@ -236,7 +236,7 @@ const settle = jsonRoute({
   },
   bodyBytesMax: 4 * 1024 * 1024,
   responses: { 200: answerOf("Durable, except for the lost leases", settled) },
-  problems: [...problems, "unsafe-change"],
+  problems,
   async answer(exchange, given, log = "", name = "") {
     return [200, await exchange.call("settleJobs", { ...given, log, name })];
   },
@@ -266,7 +266,7 @@ function listRoute(state: keyof typeof states): Route {
     body,
     responses: pageOf("jobs", `${title}Job`, "integer"),
     ...withLists,
-    problems: [...problems, "unsafe-change"],
+    problems,
     async answer(exchange, given, log = "", name = "") {
       const { jobs, next } = await exchange.call("listJobs", { ...given, log, name, state });
       const shown = jobs.map(({ atMs, ...job }) => ({ ...job, [time]: timestampText(atMs) }));
@@ -317,7 +317,7 @@ const showJob = jsonRoute({
     } as const),
   ],
   responses: { 200: answerOf("The job's state", schema("JobStatus")) },
-  problems: [...problems, "offset-out-of-range", "offset-trimmed", "data-damaged", "unsafe-change"],
+  problems: [...problems, "offset-out-of-range", "offset-trimmed", "data-damaged"],
   async answer(exchange, given, log = "", name = "", digits = "") {
     const offset = offsetOf(digits);
     return [200, await exchange.call("findJob", { ...given, log, name, offset })];
@@ -343,7 +343,7 @@ const showKeyedJob = jsonRoute({
       objectOf({ jobs: { type: "array", items: schema("JobStatus") } }),
     ),
   },
-  problems: [...problems, "keys-not-kept", "data-damaged", "unsafe-change"],
+  problems: [...problems, "keys-not-kept", "data-damaged"],
   async answer(exchange, given, log = "", name = "") {
     return [200, await exchange.call("findKeyedJob", { ...given, log, name })];
   },
@@ -361,7 +361,7 @@ const listFinished = jsonRoute({
     listing[1],
   ],
   responses: pageOf("jobs", "FinishedJob", "integer"),
-  problems: [...problems, "data-damaged", "unsafe-change"],
+  problems: [...problems, "data-damaged"],
   async answer(exchange, given, log = "", name = "") {
     const { jobs, next } = await exchange.call("listFinished", { ...given, log, name });
     return [200, await withJobs(exchange, jobs, { next })];
@@ -390,7 +390,7 @@ const findResult = jsonRoute({
       objectOf({ offset: offsetOrNull, next: offsetOrNull }),
     ),
   },
-  problems: [...problems, "keys-not-kept", "data-damaged", "unsafe-change"],
+  problems: [...problems, "keys-not-kept", "data-damaged"],
   async answer(exchange, given, log = "") {
     return [200, await exchange.call("findResult", { ...given, log })];
   },
@@ -409,7 +409,7 @@ const showHistory = jsonRoute({
       objectOf({ events: { type: "array", items: schema("JobEvent") }, next: offsetOrNull }),
     ),
   },
-  problems: [...problems, "offset-out-of-range", "keys-not-kept", "data-damaged", "unsafe-change"],
+  problems: [...problems, "offset-out-of-range", "keys-not-kept", "data-damaged"],
   async answer(exchange, given, log = "", name = "", digits = "") {
     const offset = offsetOf(digits);
     return [200, await exchange.call("jobHistory", { ...given, log, name, offset })];
@@ -421,9 +421,9 @@ const checkJobOptions = jsonRoute({
   path: "/logs/{name}/job-options",
   operation: "checkJobOptions",
   operationId: "checkJobOptions",
-  summary: "Check that no server would ignore priorities, ids or the options of single jobs",
-  responses: { 204: { description: "All servers have them" } },
-  problems: [...problems, "unsafe-change"],
+  summary: "Confirm that the cluster supports priorities, ids and the options of single jobs",
+  responses: { 204: { description: "Every cluster supports them" } },
+  problems,
   async answer(exchange, _, log = "") {
     await exchange.call("checkJobOptions", { log });
     return [204];

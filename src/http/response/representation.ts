@@ -140,7 +140,7 @@ function otherFields(record: LogRecord, headers: string, listed: string[] | unde
   if (record.key !== undefined) text += `,"key":${JSON.stringify(record.key)}`;
   if (record.keyBytes !== undefined) text += `,"keyBytes":"${base64Of(record.keyBytes)}"`;
   if (record.producedAtMs !== undefined) text += `,"producedAtMs":${String(record.producedAtMs)}`;
-  // A stub isn't shown as null, which a typed consumer of release 0.3.0 would hand to its program.
+  // A stub isn't shown as null, which a reader that doesn't know stubs would take for a tombstone.
   if (isStub(record)) text += ',"isRemoved":true';
   else if (record.isNull === true) text += ',"isNull":true';
   if (listed !== undefined) text += `,"headerList":[${listed.join(",")}]`;

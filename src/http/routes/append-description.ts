@@ -111,7 +111,6 @@ export const appendDescription: Omit<Route, "serve"> = {
     "lease-lost",
     "keys-not-kept",
     "key-changed",
-    "unsafe-change",
     "record-too-large",
     "unsupported-media-type",
     "write-concern-unsatisfiable",

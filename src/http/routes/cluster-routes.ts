@@ -119,7 +119,7 @@ const changeMember = jsonRoute({
       .catch((error: unknown) => ProglogError.from(error));
     // The leader may have refused because the member already has the requested role.
     const isFinal = refusal?.code === "unsafe-change" && !refusal.retryable;
-    if (refusal !== undefined && (!isFinal || refusal.fields["field"] === "ticket")) throw refusal;
+    if (refusal !== undefined && !isFinal) throw refusal;
     const { members } = await exchange.host.cluster.status();
     const member = members.find((known) => known.id === id);
     if (member?.voter !== voter) throw refusal ?? unseen();

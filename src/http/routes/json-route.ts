@@ -93,8 +93,6 @@ interface JsonRoute<Fields extends Schemas, Required, P extends Parameter> exten
   ) => Promise<readonly [status: number, body?: unknown]>;
 }
 
-const ticketProblems = ["ticket-outdated", "unsafe-change"] as const;
-
 /** Returns a route that checks the origin, the query and the body before it calls `answer`. */
 export function jsonRoute<
   // eslint-disable-next-line @typescript-eslint/no-generated-empty-object-type -- no fields
@@ -116,8 +114,8 @@ export function jsonRoute<
     ...parameters.flatMap((one) => (one.required ? [one.name] : [])),
   ];
   const schema = { type: "object", required: body?.required, additionalProperties: false, ...body };
-  const hasTicket = parameters.some(({ name }) => name === "ticket");
-  const problems = new Set([...(described.problems ?? []), ...(hasTicket ? ticketProblems : [])]);
+  const problems = new Set(described.problems);
+  if (parameters.some(({ name }) => name === "ticket")) problems.add("ticket-outdated");
   return {
     ...described,
     problems: [...problems],

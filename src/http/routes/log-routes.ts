@@ -19,7 +19,7 @@ const pageLimit = { type: "integer", minimum: 1, maximum: 1000, default: 1000 } 
 const idParameter = query("id", logId.description, logId);
 
 const changeProblems: readonly ErrorCode[] = [
-  ...(["not-leader", "unknown-log", "too-many-logs", "unsafe-change"] as const),
+  ...(["not-leader", "unknown-log", "too-many-logs"] as const),
   ...(["no-leader", "no-quorum", "cannot-confirm", "unavailable", "outcome-unknown"] as const),
 ];
 
@@ -79,7 +79,7 @@ const put = jsonRoute({
     200: { description: "Changed, or the same as before", content: json(schema("Log")) },
     201: { description: "Created", content: json(schema("Log")) },
   },
-  problems: [...changeProblems, "record-too-large", "unsupported-media-type"],
+  problems: [...changeProblems, "unsafe-change", "record-too-large", "unsupported-media-type"],
   async answer(exchange, { ticket, ifNew, ...settings }, name = "") {
     const { log, isNew } = await exchange.call("putLog", { log: name, settings, ifNew, ticket });
     return [isNew ? 201 : 200, log];

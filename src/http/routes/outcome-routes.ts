@@ -69,10 +69,7 @@ const decide: Route = {
   serve: serveOutcome,
 };
 
-/**
- * The older form of the same route, with GET. It refuses requests that a browser may have made by
- * itself.
- */
+/** The same route with GET. It refuses requests that a browser may have made by itself. */
 const ask: Route = {
   method: "GET",
   path: decide.path,

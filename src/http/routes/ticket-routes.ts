@@ -14,7 +14,7 @@ export const ticketParameter = query(
 
 const level = {
   ...integer,
-  description: "N, if the oldest server on the way to the leader runs release 0.N; from 9 on",
+  description: "N, if the oldest server on the way to the leader runs release 0.N",
 };
 const ticketSchema = objectOf({ ticket: text }, { level });
 
@@ -26,6 +26,6 @@ export const ticketRoute: Route = jsonRoute({
   summary: "Take a ticket, which keeps a change that arrives late from undoing a later one",
   parameters: [query("log", "For a change of jobs: leave the later jobs of this log alone", text)],
   responses: { 200: { description: "A new ticket", content: json(ticketSchema) } },
-  problems: ["not-leader", "no-leader", "no-quorum", "unavailable", "unsafe-change"],
+  problems: ["not-leader", "no-leader", "no-quorum", "unavailable"],
   answer: async (exchange, { log }) => [200, await exchange.call("takeTicket", { log })],
 });

@@ -44,7 +44,7 @@ beforeAll(async () => {
   const inputs = { argv, env: {}, hostname: "gateway", readFile: () => "" };
   servers.set("gateway", await startGateway(gatewayOptions(resolveOptions(inputs)), logger));
   for (const server of ["gateway", "follower"]) {
-    await until("disk format 4", async () => {
+    await until(`the ${server}`, async () => {
       return (await send(server, "PUT /logs/first", { compact: true })).ok || undefined;
     });
   }

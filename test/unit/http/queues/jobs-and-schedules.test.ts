@@ -56,10 +56,6 @@ beforeAll(async () => {
   servers.set("gateway", await startGateway(gatewayOptions(resolveOptions(inputs)), silentLogger));
   for (const name of servers.keys())
     await until(`the ${name}`, async () => (await fetch(`${urlOf(name)}/readyz`)).ok || undefined);
-  await until("disk format 4", async () => {
-    const { status } = await sender("leader")("PUT", "/logs/default/queues/q", { activeMax: 1 });
-    return status < 300 || undefined;
-  });
 }, 60_000);
 
 afterAll(async () => {
