@@ -4,12 +4,12 @@
  */
 import { isDeepStrictEqual } from "node:util";
 
-import { tableEntries } from "../../src/state-machine/table.js";
+import { tableKinds } from "../../src/state-machine/table.js";
 import type { Table, TableName } from "../../src/state-machine/table.js";
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { World } from "./world.js";
 
-const tableNames = Object.keys(tableEntries) as readonly TableName[];
+const tableNames = Object.keys(tableKinds) as readonly TableName[];
 
 export class LogInvariants {
   readonly #world: World;

@@ -116,11 +116,7 @@ export class CursorReader {
   async commit(record: CursorRecord): Promise<Call> {
     const { ledger, moves, world } = this.#scene;
     const { handle, name } = this;
-    // In the old format, a commit can't notice a reset.
-    const step = {
-      ...this.stepPast(record),
-      ...(ledger.now < ledger.raisedAt ? { floor: 0 } : {}),
-    };
+    const step = this.stepPast(record);
     const what = `commit of ${name} to ${step.to} through ${String(handle)}`;
     const call = this.#program.begin(what, record.commit());
     moves.all.push({ type: "commit", handle, name, call, ...step });

@@ -8,7 +8,6 @@ import type { Call } from "./call.js";
 import { CursorReader } from "./cursor-reader.js";
 import type { Feature, Scene } from "./feature.js";
 import type { Handle } from "./handle.js";
-import { needsAllMembers } from "./logs.js";
 import type { Program } from "./program.js";
 
 export function cursors(scene: Scene): Feature {
@@ -51,7 +50,7 @@ function isShownAs(stored: number, shown: number, { likelyLog }: Handle): boolea
 
 function checkEpochs({ ledger, world }: Scene): void {
   const highest = new Map<string, number>();
-  for (const { log, name, states, deletedAt } of ledger.cursors.values()) {
+  for (const { log, name, states } of ledger.cursors.values()) {
     const path = `${log.name}/${name}`;
     for (const [nth, { epoch, holder, at }] of states.entries()) {
       if (holder === "" || states[nth - 1]?.epoch === epoch) continue;
@@ -64,8 +63,6 @@ function checkEpochs({ ledger, world }: Scene): void {
       }
       highest.set(path, epoch);
     }
-    // The old format keeps nothing of a deleted cursor.
-    if (deletedAt <= ledger.raisedAt && deletedAt < Infinity) highest.delete(path);
   }
 }
 
@@ -145,7 +142,6 @@ class Operator {
   async probe(program: Program): Promise<boolean> {
     const { ledger } = this.#scene;
     const { cursorsMax = Infinity } = program.plan.limits;
-    if (needsAllMembers(this.#scene)) return true;
     for (const { log, name } of ledger.liveCursors().slice(cursorsMax - 1)) {
       await this.delete(program, program.handle(log.name), name);
     }

@@ -187,8 +187,6 @@ export class Ledger {
   readonly byValue = new Map<string, TrueRecord[]>();
   /** The highest numbers of named logs and of cursors that existed at the same time. */
   readonly peaks = { logs: 0, cursors: 0 };
-  /** When the cluster got disk format 3. Some promises hold only from then on. */
-  raisedAt = Infinity;
   /** How often any log was trimmed. */
   trimCount = 0;
   readonly #simulation: Simulation;
@@ -309,7 +307,6 @@ export class Ledger {
   #note(state: Checkpoint, added: readonly Added[]): void {
     this.state = state;
     const moment = { index: state.appliedIndex, at: this.now };
-    if (state.floors !== undefined) this.raisedAt = Math.min(this.raisedAt, this.now);
     this.#noteLogs(state);
     for (const [id, content, bytes] of added) {
       const { offset, key, value, timestampMs } = content;

@@ -32,12 +32,6 @@ export function logs(scene: Scene): Feature {
   };
 }
 
-/** A cluster in the old format has to hear from all members before its first log or cursor. */
-export function needsAllMembers({ ledger, world }: Scene): boolean {
-  const isOld = world.plan.model?.limits.format === 2;
-  return isOld && ledger.logs.size === 1 && ledger.cursors.size === 0;
-}
-
 function anySettings({ world }: Scene, { random, plan }: Program): LogSettings {
   const retention = random.chance(plan.retentionRate)
     ? random.pick(plan.retentions)
@@ -133,7 +127,6 @@ class Keeper {
 
   async probe(program: Program): Promise<boolean> {
     const { ledger, world } = this.#scene;
-    if (needsAllMembers(this.#scene)) return true;
     const named = ledger.liveLogs().slice(1);
     for (const { name } of named.slice(world.plan.options.logsMax - 1)) {
       await this.#delete(program, topicOf(name));

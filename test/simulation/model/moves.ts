@@ -51,7 +51,7 @@ export class Moves {
         const isExplainedBy = (some: readonly Move[]): boolean =>
           before === undefined ? isCreated(state, some) : isMoved(cursor, before, state, some);
         const timely = moves.filter((move) => !isLate(cursor, move, moves, state.at));
-        if (isExplainedBy(timely) || followsStart(states.slice(0, nth), state, moves)) continue;
+        if (isExplainedBy(timely)) continue;
         const what = `went from ${before?.offset ?? "nowhere"} to ${state.offset}`;
         if (!isExplainedBy(moves)) this.#violate(cursor, what, state.at);
         const change = `the cursor ${name} of ${String(log)} ${what} at step ${state.at}`;
@@ -89,22 +89,6 @@ function isCreated({ offset, startOffset, at }: CursorState, moves: readonly Mov
     if (move.type === "loop") return move.call.beganAt <= at && offset <= startOffset;
     return move.type === "set" && move.to === offset && mayActAt(move.call, at);
   });
-}
-
-/**
- * A cursor at offset 0 stands for the oldest record. In an older format, the loop that finds it
- * there moves it along each time that the log is trimmed.
- */
-function followsStart(
-  earlier: readonly CursorState[],
-  { offset, startOffset, at }: CursorState,
-  moves: readonly Move[],
-): boolean {
-  const zeros = earlier.filter((state) => state.offset === 0);
-  const hasSeenZero = ({ type, call }: Move): boolean =>
-    type === "loop" && call.beganAt <= at && zeros.some((state) => state.at <= call.endedAt);
-  const isForward = (earlier.at(-1)?.offset ?? 0) < offset;
-  return isForward && offset <= startOffset && moves.some(hasSeenZero);
 }
 
 /** One entry can hold the changes of several calls, so this follows all chains of them. */

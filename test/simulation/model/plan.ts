@@ -37,7 +37,7 @@ export interface ModelPlan {
   readonly exclusiveRate: number;
   /** Whether all nodes restart before only a quorum heals. */
   readonly restartsQuorum: boolean;
-  readonly limits: Pick<NodeLimits, "producers" | "cursorsMax" | "format">;
+  readonly limits: Pick<NodeLimits, "producers" | "cursorsMax">;
   /** Whether programs make many calls without awaiting them (pipelines.ts). */
   readonly hasPipelines?: true;
   /** The family decides which of these a run has. None has both queues and Kafka. */
@@ -59,6 +59,8 @@ export function modelPlan(plan: Plan, nodeCount: number | undefined): Plan {
   const random = new SeededRandom(plan.seed, "model");
   const httpRate = new SeededRandom(plan.seed, "http").pick([0, 0, 0.5, 1]);
   const model = { ...planPrograms(random), httpRate };
+  // The seeds in seeds.test.ts need these draws to keep their plans.
+  if (!random.chance(0.2)) random.next();
   const own: readonly FaultClass[] = ["silent-connections", "stale-leaders"];
   const electionTimeoutMs = random.pick([300, 500]);
   const { options, limits, link } = plan;
@@ -124,7 +126,6 @@ function planPrograms(random: SeededRandom): Omit<ModelPlan, "httpRate"> {
     limits: {
       ...(random.chance(0.6) ? { producers } : {}),
       ...(random.chance(0.25) ? { cursorsMax: random.integer(1, 2) } : {}),
-      ...(random.chance(0.2) ? { format: 2 } : random.chance(0.25) && { format: 4 }),
     },
   };
 }

@@ -166,14 +166,11 @@ export class Writes {
 
   /**
    * Returns true if so many other producers with an id have appended that the cluster may have
-   * forgotten this append before its last try. The client's own producers have such an excuse only
-   * in the old format.
+   * forgotten this append before its last try. The client's own producers have no such excuse.
    */
   mayBeForgotten(write: Write): boolean {
     const copies = this.copiesOf(write);
     const [first] = copies;
-    const isOld = (write.calls[0]?.beganAt ?? 0) < this.#ledger.raisedAt;
-    if (isOld && this.#namedMax < Infinity) return true;
     if (write.producer === undefined || first === undefined) return false;
     const ends = [...write.calls.map(({ endedAt }) => endedAt), ...copies.map(({ at }) => at)];
     const untilAt = Math.max(...ends);

@@ -7,10 +7,6 @@ function has({ model }: Plan, ...traits: Trait[]): boolean {
   return traits.every((trait) => (model?.careless?.rates[trait] ?? 0) > 0);
 }
 
-function usesGrpc({ model }: Plan): boolean {
-  return model?.httpRate === 0;
-}
-
 export const carelessMutants: readonly Mutant[] = [
   {
     name: "careless-condition-joins-a-batch",
@@ -75,14 +71,5 @@ export const carelessMutants: readonly Mutant[] = [
     find: "if (list.length === 0) {",
     replace:
       "if (this.#progress !== undefined) this.#options.onProgress(this.#progress); if (list.length === 0) {",
-  },
-  {
-    name: "careless-chaining-outlives-its-stream",
-    needs: (plan) => usesGrpc(plan) && plan.model?.careless?.hasGateways === true,
-    rule: "R-C6",
-    why: "behind an older gateway, an append overtakes one that was refused",
-    file: "src/client/grpc/produce/producer-link.ts",
-    find: "this.#canChain = false;",
-    replace: "",
   },
 ];

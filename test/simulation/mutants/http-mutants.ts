@@ -18,7 +18,7 @@ export const httpMutants: readonly Mutant[] = [
     file: "src/client/fetch/series-request.ts",
     find: 'throw asError(thrown, "unknown");',
     replace: 'throw asError(thrown, "not_applied");',
-    needs: ({ model, link }) => model?.httpRate === 1 && !model.limits.format && link.lossRate > 0,
+    needs: ({ model, link }) => model?.httpRate === 1 && link.lossRate > 0,
   },
   {
     name: "http-joined-calls-count-as-one-record",

@@ -1,6 +1,6 @@
 /**
- * Planted bugs that show only if features are used together, or at their limits. Release 0.2.0 had
- * each of them. The seeds of the simulator's model find them.
+ * Planted bugs that show only if features are used together, or at their limits. The seeds of the
+ * simulator's model find them.
  */
 import type { Mutant } from "./mutant.js";
 
@@ -78,15 +78,6 @@ export const modelMutants: readonly Mutant[] = [
       model?.retentionRate === 1 &&
       options.segmentBytes === 256 &&
       limits.replica?.recentKeysMax === 3,
-  },
-  {
-    name: "all-members-asked-for-each-log",
-    rule: "R-L1",
-    why: "after a restart with one node down, nobody can create a log or a cursor",
-    file: "src/replica/formats.ts",
-    find: "if ((format === formatFor.logs ? this.needed : this.applied) >= format) return;",
-    replace: "",
-    needs: ({ model, healsQuorumFirst }) => healsQuorumFirst && model?.restartsQuorum === true,
   },
   {
     name: "paused-disks-depose-the-leader",

@@ -43,8 +43,7 @@ export function atomic(scene: Scene): Feature {
       remark: { weight: 45, isEssential: true, run: async (one) => bank.remark(one) },
     },
     prepare: async (program) => bank.open(program),
-    // The format may have to be raised, which needs all members.
-    finish: async (program) => ((await bank.transfer(program)) ? undefined : "a transfer"),
+    probe: async (program) => bank.transfer(program),
     judge: () => bank.judge(),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Channels whose streams of appends pass busy gateways during an upgrade. Each stream soon breaks,
- * some batches are refused, and a gateway of an older release drops the field that chains batches.
+ * Channels whose streams of appends pass busy gateways that restart. Each stream soon breaks, and
+ * some batches are refused.
  */
 import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
 import { ProglogError } from "../../../../src/common/errors.js";
@@ -15,7 +15,6 @@ const overloaded = produceErrorFrom(new ProglogError("overloaded", "The gateway 
 
 class GatewayAppends extends SimulatedAppends {
   readonly #parts: StreamParts;
-  readonly #isOlder: boolean;
   readonly #refusalRate: number;
   #isCancelled = false;
 
@@ -23,7 +22,6 @@ class GatewayAppends extends SimulatedAppends {
     super(parts, address, {});
     const { random } = parts.network;
     this.#parts = parts;
-    this.#isOlder = random.chance(0.5);
     this.#refusalRate = random.pick([0, 0.3]);
     this.once("status", () => this.cancel());
     this.#later(random.exponential(200), () => {
@@ -35,8 +33,7 @@ class GatewayAppends extends SimulatedAppends {
   override write(message: BatchRequest | Multiplexed<BatchRequest>): boolean {
     const { random, faults } = this.#parts.network;
     const together = separate(message).flatMap((batch) => {
-      if (batch.isWithdrawn === true || !random.chance(this.#refusalRate))
-        return this.#isOlder ? { ...batch, isChained: undefined } : batch;
+      if (batch.isWithdrawn === true || !random.chance(this.#refusalRate)) return batch;
       const answer = { id: batch.id, error: overloaded };
       this.#later(2 * faults.delayMsMax, () => this.emit("data", answer));
       return [];

@@ -31,7 +31,7 @@ export type Trait = keyof typeof traitRates;
 export interface CarelessPlan {
   /** True if there are no faults, so that a call can fail only for a reason of its own. */
   readonly isCalm: boolean;
-  /** Whether streams of appends pass gateways of mixed releases (gateways.ts). */
+  /** Whether streams of appends pass busy gateways (gateways.ts). */
   readonly hasGateways: boolean;
   readonly rates: Readonly<Record<Trait, number>>;
   /** Whether the programs open their logs with the option `create`. */
@@ -50,8 +50,9 @@ export function withCareless(plan: Plan): Plan {
     clients: random.pick([6, 1000, 1000]),
     keys: random.pick([4, 20, 10_000]),
   };
-  // Format 6 has no chained appends.
-  const limits = { producers, ...(random.chance(0.1) && { format: 6 }) };
+  const limits = { producers };
+  // The seeds in seeds.test.ts need this draw to keep their plans.
+  random.next();
   const mebibyte = 1024 * 1024;
   const calm: Plan = {
     ...plan,

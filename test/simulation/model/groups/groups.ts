@@ -125,8 +125,7 @@ class Group {
   #checkError(error: ProglogError | undefined): void {
     if (error === undefined || error === left || error.retryable || error.outcome === "unknown")
       return;
-    // The cluster raises its format only while all members are up.
-    if (error.code === "unsafe-change" || error.code === "unknown-log") return;
+    if (error.code === "unknown-log") return;
     this.#scene.world.violate("group-error", `a shared consumer has failed: ${error.message}`);
   }
 

@@ -24,13 +24,7 @@ export function withGroup(plan: Plan): Plan {
     retentionMs: random.pick([0, 0, 0, 600]),
     mishapRate: random.pick([0, 0.2, 0.4]),
   };
-  // Shared cursors need the newest format.
-  const {
-    format: _format,
-    cursorsMax: _cursorsMax,
-    producers: _producers,
-    ...limits
-  } = plan.limits;
+  const { cursorsMax: _cursorsMax, producers: _producers, ...limits } = plan.limits;
   const programs = ["p1", "p2", "p3", "p4"].slice(0, random.integer(2, 4));
   const waves = { waveMs: random.pick([60, 150]), waveActionsMax: 2 };
   return {

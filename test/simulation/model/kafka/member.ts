@@ -31,12 +31,10 @@ type Partition = readonly [topic: string, index: number];
 
 /** A member's partitions in one generation. */
 interface Share extends Membership {
-  /** False if the cluster couldn't store groups yet when the member joined. */
-  readonly isStored: boolean;
   readonly positions: { readonly of: Partition; readonly log: TrueLog; offset: number }[];
 }
 
-type JoinAnswer = Joined & Outcome & Pick<Share, "isStored"> & { readonly joinNumber: number };
+type JoinAnswer = Joined & Outcome & { readonly joinNumber: number };
 type SyncAnswer = Outcome & { readonly assignment: Buffer };
 
 /** An assignment names its owner and its generation. */
@@ -172,29 +170,28 @@ export class Member {
       protocolType: "consumer",
       protocols: [{ name: "in turn", metadata: Buffer.alloc(6) }],
     };
-    const joined = await this.#ask<JoinAnswer>("JoinGroup", request, async (serve, { cursors }) => {
-      const isStored = cursors.groups.members.canSave;
+    const joined = await this.#ask<JoinAnswer>("JoinGroup", request, async (serve) => {
       const joinNumber = this.#owners.requested(seatOf(request));
       const note = this.#owners.joining(instanceId);
       const answer = await serve();
-      if (answer.errorCode === codes.none && isStored) note(answer);
-      return { ...answer, isStored, joinNumber };
+      if (answer.errorCode === codes.none) note(answer);
+      return { ...answer, joinNumber };
     });
     if (joined?.errorCode === codes.memberIdRequired) {
       this.#memberId = joined.memberId;
       return this.#join();
     }
     if (!this.#isFine(joined)) return;
-    const { memberId, generation, isStored } = joined;
+    const { memberId, generation } = joined;
     this.#memberId = memberId;
     const membership = { memberId, instanceId, generation };
     const partitions = await this.#sync(membership, joined);
     const positions = partitions && (await this.#fetch(partitions));
-    if (positions !== undefined) this.#share = { ...membership, isStored, positions };
+    if (positions !== undefined) this.#share = { ...membership, positions };
   }
 
   async #sync(membership: Membership, joined: JoinAnswer): Promise<Partition[] | undefined> {
-    const { generation, members, isStored, joinNumber } = joined;
+    const { generation, members, joinNumber } = joined;
     const all = this.#partitions();
     const labelOf = (seat: string): string => `${seat} in generation ${generation}`;
     const assignments = members.map((member, nth) => {
@@ -207,7 +204,7 @@ export class Member {
       const note = this.#owners.syncing(membership, joinNumber);
       const answer = await serve();
       const [, own = []] = assignedIn(answer);
-      if (answer.errorCode === codes.none && isStored) note(own.map((of) => partitionName(...of)));
+      if (answer.errorCode === codes.none) note(own.map((of) => partitionName(...of)));
       return answer;
     });
     if (!this.#isFine(synced)) return undefined;
@@ -255,21 +252,21 @@ export class Member {
       }
     }
     if (scene.tally.reads > before && !this.#isFine(await this.#commit(share))) return;
-    const { positions: _, isStored, ...membership } = share;
+    const { positions: _, ...membership } = share;
     const outcome = await this.#ask("Heartbeat", membership, async (serve) => {
       const note = this.#owners.beating(membership);
       const answer = await serve();
-      if (isStored) note(answer.errorCode);
+      note(answer.errorCode);
       return answer;
     });
     this.#isFine(outcome);
   }
 
-  async #commit({ positions, isStored, ...membership }: Share): Promise<Outcome | undefined> {
+  async #commit({ positions, ...membership }: Share): Promise<Outcome | undefined> {
     const { scene, offsets } = this.#parts;
     const group = this.#groupId;
     const beganAt = scene.ledger.now;
-    const generation = isStored ? membership.generation : undefined;
+    const { generation } = membership;
     const commit = offsets.make({ group, generation, logs: positions.map((p) => p.log) });
     const { note } = commit;
     const topics = positions.map(({ of: [name, index], offset }) => ({

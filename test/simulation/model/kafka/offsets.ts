@@ -14,8 +14,7 @@ export interface SentCommit {
   readonly group: string;
   /** Unique in the run. */
   readonly note: string;
-  /** Undefined for a generation from before the disk format that stores groups. */
-  readonly generation: number | undefined;
+  readonly generation: number;
   /** The logs that the member has read. Others may have their names by now. */
   readonly logs: readonly TrueLog[];
   /** True if it arrived after a later generation was formed, or after its member was gone. */
@@ -114,7 +113,7 @@ export class Offsets {
 
   #check(note: string): SentCommit | undefined {
     const commit = this.#sent.get(note);
-    if (commit?.generation === undefined) return commit;
+    if (commit === undefined) return undefined;
     const { group, generation, isLate } = commit;
     if (isLate === true || generation < (this.#applied.get(group) ?? 0)) {
       this.#fail("old-generation", `the commit ${note} of generation ${generation} came too late`);

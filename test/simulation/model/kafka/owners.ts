@@ -3,7 +3,7 @@
  * partition has one owner at a time, generations never fall, a member stays in its group while its
  * session lasts, and a group has no rebalance without a cause.
  *
- * These promises start with the disk format that stores groups. Every method runs at a coordinator.
+ * Every method runs at a coordinator.
  */
 import type { Joined, Membership } from "../../../../src/kafka/groups/group.js";
 import { codes } from "../../../../src/kafka/wire/codes.js";

@@ -2,9 +2,8 @@
  * The ledger's part for leases. No entry has them, so this watches the leaders. A grant counts only
  * once an answer has it, because a deposed leader goes on granting until it tries to answer.
  */
-import { newerQueueDefaults } from "../../../../src/common/api/queues/settings.js";
+import { optionalQueueDefaults } from "../../../../src/common/api/queues/settings.js";
 import type { Taken } from "../../../../src/common/api/queues/queues.js";
-import { formatFor } from "../../../../src/common/formats.js";
 import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
 import { Holders } from "../../../../src/service/queues/holders.js";
 import type { Lease } from "../../../../src/service/queues/leases.js";
@@ -22,7 +21,7 @@ export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
   readonly leaderMs: number;
   readonly trueMs: number;
   /** The settings that the leader had applied. */
-  readonly limits: typeof newerQueueDefaults;
+  readonly limits: typeof optionalQueueDefaults;
   /** The queue's leases at its leader, including this one. */
   readonly leaseCount: number;
   /** True if it is for the last attempt of a suspect of a crash. */
@@ -105,7 +104,6 @@ export class GrantLedger {
   #noteGrant({ queue, holders, backlog, isolation, parts }: Dispatcher, lease: Lease): void {
     const { text, offset, term, attempt, worker } = lease;
     const mustBeAlone =
-      parts.replica.formats.applied >= formatFor.notedJobs &&
       attempt >= (queue.jobs.parked(offset)?.attemptsMax ?? queue.settings.attempts) &&
       isSuspect(queue.jobs.parked(offset));
     const beside = [...holders.leases.values()].filter(
@@ -129,7 +127,7 @@ export class GrantLedger {
       at: this.#simulation.stepCount,
       leaderMs: parts.clock.now(),
       trueMs: this.#simulation.nowMs,
-      limits: { ...newerQueueDefaults, ...queue.settings },
+      limits: { ...optionalQueueDefaults, ...queue.settings },
       leaseCount: holders.leases.size,
       mustBeAlone,
       isCrowded:

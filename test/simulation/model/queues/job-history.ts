@@ -70,7 +70,7 @@ export class JobHistory {
 
   #judgeQueue(queue: TrueQueue): void {
     const { world } = this.#scene;
-    // All workers and operators of the model have options. Before format 5, a look decides.
+    // All workers and operators of the model have options.
     const uses = queue.uses.join(" ");
     if (!/^(look|(look adopt|create)( set| join)*)$/.test(uses))
       world.violate("first-options", `${String(queue)} has had these changes: ${uses}`);
@@ -123,12 +123,12 @@ export class JobHistory {
   }
 
   #hasTrueOutcome(change: Change): boolean {
-    const { queue, record, before, event } = change;
+    const { record, before, event } = change;
     const { cause, outcome } = event;
     if (outcome === undefined) return true;
-    // A queue of an older format has no `first`, and a trim leaves no outcomes.
+    // A trim leaves no outcomes.
     const isTrim = cause === "skip" && record.removed?.index !== event.index;
-    if (outcome === "unknown") return isTrim || queue.row.first === undefined;
+    if (outcome === "unknown") return isTrim;
     if (cause === "done" || cause === "result") return outcome === "done";
     if (isEnd(before) && cause !== "pass") return outcome === "failed";
     if (cause !== "cancel") return outcome === (cause === "drop" ? "cancelled" : "skipped");

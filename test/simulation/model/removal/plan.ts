@@ -33,14 +33,14 @@ export function withRemoval(given: Plan, needsQueues = false): Plan {
     strikeRate: random.pick([0, 0.1, 0.3]),
     hasBackups: new SeededRandom(given.seed, "backups").chance(0.5),
   };
-  const { limits: usual } = plan.model;
-  const limits = { ...usual, ...(random.chance(0.1) && { format: 3 }) };
+  // The seeds in seeds.test.ts need this draw to keep their plans.
+  random.next();
   // Passes and wipes take time, so programs do less at once.
   const waves = { waveMs: random.pick([100, 200]), waveActionsMax: random.pick([3, 5]) };
   const retentionRate = random.pick([0, 0, 0.3]);
   return {
     ...plan,
-    model: { ...plan.model, ...waves, retentionRate, limits, removal },
+    model: { ...plan.model, ...waves, retentionRate, removal },
     healsQuorumFirst: random.chance(0.25),
     options: {
       ...plan.options,
@@ -50,7 +50,6 @@ export function withRemoval(given: Plan, needsQueues = false): Plan {
       compactionMemoryBytes: random.pick([1, 500, 1 << 20]),
       compactionBytesPerSecond: random.pick([16_384, 1 << 25, 1 << 25]),
     },
-    limits: { ...plan.limits, ...limits },
   };
 }
 
