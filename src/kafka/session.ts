@@ -209,19 +209,8 @@ const saslAuthenticate = sessionApi({
   },
 });
 
-/** The first and the last version of each API. */
-export type ApiVersionRanges = readonly {
-  readonly key: number;
-  readonly name: string;
-  readonly first: number;
-  readonly last: number;
-}[];
-
-/** The APIs of sessions. ApiVersions offers them and `others`, as far as `promised` keeps them. */
-export function sessionApis(
-  others: readonly Tables[],
-  promised: (supported: ApiVersionRanges) => ApiVersionRanges,
-): readonly SessionApi[] {
+/** The APIs of sessions. ApiVersions offers them and `others`. */
+export function sessionApis(others: readonly Tables[]): readonly SessionApi[] {
   const apiVersions = sessionApi({
     key: apiVersionsKey,
     name: "ApiVersions",
@@ -235,12 +224,12 @@ export function sessionApis(
     }),
     greet: (_request, _session, version) => ({
       errorCode: version <= 3 ? codes.none : codes.unsupportedVersion,
-      apis: promised(supported),
+      apis: supported,
     }),
   });
-  const own = [apiVersions, saslHandshake, saslAuthenticate];
-  const supported: ApiVersionRanges = [...own, ...others]
-    .map(({ key, name, versions: [first, last] }) => ({ key, name, first, last }))
+  const own: readonly SessionApi[] = [apiVersions, saslHandshake, saslAuthenticate];
+  const supported = [...own, ...others]
+    .map(({ key, versions: [first, last] }) => ({ key, first, last }))
     .sort((one, other) => one.key - other.key);
   return own;
 }

@@ -42,8 +42,8 @@ export interface NodeReport extends LogExtent {
   readonly lastTerm: number;
   /** The highest index that was certainly committed. Later entries may have been, too. */
   readonly commitIndex: number;
-  /** The named logs. Missing in a report of a release before 0.3.0. */
-  readonly logs?: readonly NamedLogExtent[];
+  /** The named logs. */
+  readonly logs: readonly NamedLogExtent[];
   readonly voters: readonly Member[];
   readonly learners: readonly Member[];
   readonly damage: readonly Fault[];
@@ -214,7 +214,7 @@ function isNodeReport(value: unknown): value is NodeReport {
   const report = value as Record<string, unknown>;
   const hasCounts = countFields.every((field) => Number.isSafeInteger(report[field]));
   const hasLists = listFields.every((field) => Array.isArray(report[field]));
-  const { logs = [], nodeId } = report;
+  const { logs, nodeId } = report;
   const hasLogs = Array.isArray(logs) && logs.every(isNamedExtent);
   return hasCounts && hasLists && hasLogs && typeof nodeId === "string";
 }

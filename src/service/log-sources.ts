@@ -1,6 +1,6 @@
 /**
  * Finds the log that a message names by its number, and checks that the caller may use it. A
- * message without a number is about the default log, as all messages were in release 0.1.0.
+ * message without a number is about the default log.
  */
 import { ProglogError } from "../common/errors.js";
 import { unknownLog } from "../replica/refusals.js";
@@ -47,7 +47,7 @@ export function recordsOf(
       throw unknownLog("This id belongs to a log with a different name.");
   }
   if (!scope.isWhole) {
-    // Don't trust the name in the request, because a leader of release 0.2.0 doesn't check it.
+    // The name in the request doesn't prove that the id belongs to that log.
     if (known === undefined) throw unknownLog("This node doesn't know the log.");
     // The error has only the number, because the caller must not learn the names of other logs.
     if (!scope.has(known)) throw scope.denied(`may not use the log with the id ${String(log)}`);

@@ -48,7 +48,7 @@ import { Events } from "./queues/events.js";
 import { QueueTable } from "./queues/table.js";
 import type { AttemptEnd, JobFault } from "./queues/table.js";
 import { ScheduleTable } from "./queues/schedule-table.js";
-import { tableEntries, tableOf } from "./table.js";
+import { tableOf } from "./table.js";
 import type { Table, Tables } from "./table.js";
 
 /** The fields of a Raft entry that the state machine needs. */
@@ -518,7 +518,6 @@ export class StateMachine {
     const name = present(tableOf(header.kind), `a command of kind ${header.kind} is known`);
     const table: Table<never, unknown> = this.#tables[name];
     this.#enableNamedLogs();
-    assert(this.format >= tableEntries[name].format, "a table's format is in force");
     const changes = decodeCommand(frame, header) as readonly never[];
     const answers = changes.map((change) => table.apply(change, header.timestampMs));
     if (name !== "cleaning") return { answers };

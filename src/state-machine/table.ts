@@ -5,7 +5,6 @@
  * Invariants: nothing in a table depends on a clock or on randomness. Changing a row creates a new
  * object, because a checkpoint compares the objects to find out what has changed.
  */
-import { formatFor } from "../common/formats.js";
 import type { Floors } from "../storage/checkpoint/checkpoint.js";
 import type { GroupRow, Rows } from "../storage/checkpoint/rows.js";
 import { frameKinds } from "../storage/frame.js";
@@ -47,24 +46,17 @@ export interface Table<Change, Answer> {
 
 export type Tables = { readonly [Name in TableName]: Table<ChangeOf<Name>, AnswerOf<Name>> };
 
-/**
- * For each table: the frame kind of its entries, and the disk format that all members must support
- * before such an entry is proposed.
- */
-export const tableEntries: Readonly<
-  Record<TableName, { readonly kind: FrameKind; readonly format: number }>
-> = {
-  cursors: { kind: frameKinds.cursors, format: formatFor.cursors },
-  queues: { kind: frameKinds.queues, format: formatFor.queues },
-  groups: { kind: frameKinds.groups, format: formatFor.groups },
-  schedules: { kind: frameKinds.schedules, format: formatFor.schedules },
-  cleaning: { kind: frameKinds.cleaning, format: formatFor.holes },
-  bucket: { kind: frameKinds.bucket, format: formatFor.bucket },
+/** The frame kind of each table's entries. */
+export const tableKinds: Readonly<Record<TableName, FrameKind>> = {
+  cursors: frameKinds.cursors,
+  queues: frameKinds.queues,
+  groups: frameKinds.groups,
+  schedules: frameKinds.schedules,
+  cleaning: frameKinds.cleaning,
+  bucket: frameKinds.bucket,
 };
 
 /** The table that entries of this kind change. */
 export function tableOf(kind: FrameKind): TableName | undefined {
-  return (Object.keys(tableEntries) as TableName[]).find(
-    (name) => tableEntries[name].kind === kind,
-  );
+  return (Object.keys(tableKinds) as TableName[]).find((name) => tableKinds[name] === kind);
 }

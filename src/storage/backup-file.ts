@@ -20,7 +20,7 @@
  *     16  JSON text: the log's name and settings, or the cluster's checkpoint
  *
  *     One log: frames of kind records (frame.ts); the key is the first offset, term and barrier 0.
- *              A hole is a frame of kind survivors without a body, which older releases refuse
+ *              A hole is a frame of kind survivors without a body
  *     A cluster: the bytes of each segment that the checkpoint names. Offsets and count are 0
  *
  *     Trailer, 48 bytes, at the very end
@@ -42,7 +42,6 @@
  */
 import { crc32 } from "node:zlib";
 
-import { formatForSettings } from "../common/api/log-settings.js";
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import { formatFor } from "../common/formats.js";
@@ -166,10 +165,8 @@ export function encodeBackupHeader(
 export function encodeBackupDescription(contents: BackupContents): Buffer {
   const isLog = contents.kind === "log";
   const text = isLog ? Buffer.from(JSON.stringify(contents.log ?? null)) : contents.checkpoint;
-  // An older release can read the backup, unless the cluster or the log uses a newer format.
-  const format = isLog
-    ? Math.max(formatFor.describedBackups, formatForSettings(contents.log ?? {}))
-    : contents.format;
+  // Format 4 has all the settings of a log, and the holes among its records.
+  const format = isLog ? formatFor.holes : contents.format;
   const sums = { bytes: text.length, checksum: crc32(text) };
   return Buffer.concat([descriptionHead(contents.kind, sums, format), text]);
 }

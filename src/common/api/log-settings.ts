@@ -2,7 +2,6 @@
  * The table of a log's settings. Code that only copies, converts or checks settings follows this
  * table, so it can't lose one. `LogSettings` says what each one means.
  */
-import { formatFor } from "../formats.js";
 import type { LogSettings } from "./log-description.js";
 
 export type SettingName = keyof LogSettings;
@@ -13,22 +12,18 @@ export type GivenSettings = { readonly [Name in SettingName]?: NonNullable<LogSe
 interface SettingRow {
   /** A limit of 0 is no limit, whereas a duration of 0 is a value like any other. */
   readonly kind: "switch" | "sizeLimit" | "ageLimit" | "duration";
-  /** The first level of servers that knows it (api-version.ts). */
-  readonly since: number;
-  /** The first disk format that stores it. */
-  readonly format: number;
 }
 
 /** Add rows at the end: nodes of different releases compare texts in this order (`stampOf`). */
 export const logSettings = {
-  retentionBytes: { kind: "sizeLimit", since: 2, format: formatFor.logs },
-  retentionMs: { kind: "ageLimit", since: 2, format: formatFor.logs },
-  keys: { kind: "switch", since: 2, format: formatFor.logs },
-  compact: { kind: "switch", since: 4, format: formatFor.holes },
-  compactAfterMs: { kind: "duration", since: 4, format: formatFor.holes },
-  tombstoneMs: { kind: "duration", since: 4, format: formatFor.holes },
-  localBytes: { kind: "sizeLimit", since: 4, format: formatFor.bucket },
-  localMs: { kind: "ageLimit", since: 4, format: formatFor.bucket },
+  retentionBytes: { kind: "sizeLimit" },
+  retentionMs: { kind: "ageLimit" },
+  keys: { kind: "switch" },
+  compact: { kind: "switch" },
+  compactAfterMs: { kind: "duration" },
+  tombstoneMs: { kind: "duration" },
+  localBytes: { kind: "sizeLimit" },
+  localMs: { kind: "ageLimit" },
 } as const satisfies Record<SettingName, SettingRow>;
 
 type NamesWith<Row> = {
@@ -36,7 +31,6 @@ type NamesWith<Row> = {
 }[SettingName];
 type SwitchName = NamesWith<{ kind: "switch" }>;
 export type NumberName = Exclude<SettingName, SwitchName>;
-export type NewerName = Exclude<SettingName, NamesWith<{ format: typeof formatFor.logs }>>;
 
 export const settingNames = Object.keys(logSettings) as readonly SettingName[];
 export const switchSettings = settingNames.filter(
@@ -44,10 +38,6 @@ export const switchSettings = settingNames.filter(
 );
 export const numberSettings = settingNames.filter(
   (name): name is NumberName => logSettings[name].kind !== "switch",
-);
-/** The settings that release 0.3.0 doesn't know. */
-export const newerSettings = settingNames.filter(
-  (name): name is NewerName => logSettings[name].format > formatFor.logs,
 );
 
 /** Copies those of these settings that have a value, and nothing else. */
@@ -67,12 +57,6 @@ export function settingsInForce(from: LogSettings): GivenSettings {
   const isInForce = (name: SettingName): boolean =>
     logSettings[name].kind === "duration" || Boolean(from[name]);
   return pickSettings(from, settingNames.filter(isInForce));
-}
-
-/** The first disk format that stores all these settings. */
-export function formatForSettings(settings: LogSettings): number {
-  const given = settingNames.filter((name) => settings[name] !== undefined);
-  return Math.max(formatFor.logs, ...given.map((name) => logSettings[name].format));
 }
 
 /** The first setting with a wrong value. A number must be an integer from 0 to 2^53-1. */

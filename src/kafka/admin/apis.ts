@@ -1,6 +1,5 @@
 /**
  * The APIs for topics and brokers. Every node takes them, and passes changes on to the leader.
- * Before format 4, only the leader creates, grows, trims and deletes topics.
  */
 import type { Api } from "../api.js";
 import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.js";

@@ -1,14 +1,14 @@
 /**
  * What Kafka's settings of tiered storage mean for a log's `localBytes` and `localMs`.
  *
- * Invariant: stored text alone never starts offloading. Before disk format 4, these settings are
- * only stored. They take effect when one of them is set again.
+ * Invariant: stored text alone never starts offloading. A stored topic may have the text of these
+ * settings without the limits. They take effect when one of them is set again.
  */
-import type { NewerSettings, Topic } from "../../service/kafka/topics.js";
+import type { Topic } from "../../service/kafka/topics.js";
 import { valueOf } from "./setting-rules.js";
 
 type Config = Topic["config"];
-type Limits = Pick<NewerSettings, "localBytes" | "localMs">;
+type Limits = Pick<Topic, "localBytes" | "localMs">;
 
 const limitNames = [
   ["local.retention.bytes", "localBytes"],

@@ -4,13 +4,13 @@
  * A topic stores each setting as the text that it was given, and reports this text back. Only the
  * retention, compaction and local limits may differ, because our own clients can change them too.
  *
- * Before disk format 4, the policy `compact` is only stored, with the promise that every record
- * stays. Such a topic isn't compacted until its policy is set again. It still reports the policy,
- * because Kafka Connect won't start without it.
+ * A stored topic may have the policy `compact` only as text, from a time when that promised to keep
+ * every record. Such a topic isn't compacted until its policy is set again. It still reports the
+ * policy, because Kafka Connect won't start without it.
  */
 import { removalDefaults } from "../../common/api/cleaning/removal.js";
 import { quorumCount } from "../../raft/index.js";
-import type { NewerSettings, Topic, TopicSettings } from "../../service/kafka/topics.js";
+import type { Topic, TopicSettings } from "../../service/kafka/topics.js";
 import { formatAddress } from "../../wire/addresses.js";
 import type { KafkaLimits } from "../api.js";
 import { KafkaError } from "../wire/codes.js";
@@ -20,7 +20,7 @@ import { faultOf, itemsOf, typeOf, types, usualValues, valueOf } from "./setting
 
 export type Config = Topic["config"];
 type Retention = Pick<Topic, "retentionBytes" | "retentionMs">;
-type Removal = Pick<NewerSettings, "compact" | "compactAfterMs" | "tombstoneMs">;
+type Removal = Pick<Topic, "compact" | "compactAfterMs" | "tombstoneMs">;
 type Stored = Omit<Topic, "name" | "partitions">;
 
 /** Where the value of a setting comes from. */
@@ -119,8 +119,8 @@ export interface Change {
 /**
  * What to store for these settings. A null value means the default.
  *
- * @param change Settings that stay aren't checked again, because release 0.3.0 has stored bad
- *   values, and because a node's limit can change.
+ * @param change Settings that stay aren't checked again, because a stored topic may have a bad
+ *   value, and because a node's limit can change.
  * @throws KafkaError
  */
 export function topicSettings(
@@ -253,7 +253,7 @@ export interface WriteRules {
   readonly afterMsMax: number;
 }
 
-/** A bad value, which release 0.3.0 may have stored, counts as missing. */
+/** A stored topic may have a bad value, which counts as missing. */
 export function writeRulesOf(config: Config): WriteRules {
   const numberOf = (name: string): number | undefined => {
     const text = valueOf(config, name);

@@ -2,7 +2,6 @@
  * The steps that the handlers of groups share: choosing an error's code, and keeping an answer
  * within the node's memory.
  */
-import { ProglogError } from "../../common/errors.js";
 import type { GroupOffsets } from "../../service/kafka/group-offsets.js";
 import type { KafkaCall } from "../api.js";
 import { codes, failureOf } from "../wire/codes.js";
@@ -17,9 +16,6 @@ const reserveBytesMax = 16 * 1024 * 1024;
 
 /** Kafka's code for an error. @throws The error if it's a bug. */
 export function codeOf(error: unknown): number {
-  // The format of a cluster is raised as soon as the leader has heard from all members.
-  const isEarly = error instanceof ProglogError && error.code === "unsafe-change";
-  if (isEarly && error.retryable) return codes.coordinatorNotAvailable;
   return failureOf(error, "coordinator").errorCode;
 }
 

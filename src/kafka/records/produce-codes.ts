@@ -23,7 +23,6 @@ import type { Failure } from "../wire/codes.js";
 const faultCodes = {
   gap: "outOfOrderSequenceNumber",
   "old-epoch": "invalidProducerEpoch",
-  wrapped: "unknownProducerId",
 } as const;
 
 /** Clients of earlier versions don't retry `KAFKA_STORAGE_ERROR`. */
@@ -43,12 +42,11 @@ export function batchFailure(
   const failure = failureOf(error, "partition");
   if (!(error instanceof ProglogError)) return failure;
   const fault = producer && gaplessFault(error, producer);
-  const isBusy = error.code === "overloaded" || (error.code === "unsafe-change" && error.retryable);
   const isNewCode =
     failure.errorCode === codes.kafkaStorageError && version < versionWithStorageError;
   let { errorCode } = failure;
   if (fault !== undefined) errorCode = codes[faultCodes[fault]];
-  else if (isBusy) errorCode = codes.notEnoughReplicas;
+  else if (error.code === "overloaded") errorCode = codes.notEnoughReplicas;
   else if (isNewCode) errorCode = codes.notLeaderOrFollower;
   return { ...failure, errorCode };
 }

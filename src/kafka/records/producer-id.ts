@@ -22,7 +22,7 @@ const tagMax = 2 ** 11 - 1;
 /** Apache Kafka counts its ids up from 0, so they stay below this. */
 const countedIdsEnd = 2n ** 32n;
 
-/** The tag 0 names no cluster. Releases up to 0.8.0 give it to all ids. */
+/** The tag 0 names no cluster. Stored ids of this cluster may have it too. */
 function tagOf(clusterId: string | null): bigint {
   return clusterId === null ? 0n : BigInt(1 + (crc32(clusterId) % tagMax));
 }

@@ -45,7 +45,7 @@ export class BackupRetention {
     await this.#parts.notes.update(({ keepMs = this.#formerMs() }) => ({ keepMs }));
   }
 
-  /** Release 0.4.0 didn't record its retention, but the bases show if it exceeded this node's. */
+  /** A stored state may have bases but no retention. The bases show if it exceeded this node's. */
   #formerMs(): number {
     const { ownKeepMs: keepMs, limits } = this.#parts;
     const times = stateOf(this.#parts).bases.map(({ atMs }) => atMs);
@@ -80,7 +80,7 @@ export class BackupRetention {
     if (other !== undefined) {
       const detail =
         other.keepMs === undefined
-          ? `${other.name} is down, lacks --bucket, or runs a release before 0.5.0.`
+          ? `${other.name} is down, or lacks --bucket.`
           : `${other.name} and the leader have different values of --backup-keep-ms. Use the ` +
             "same value on every voter.";
       throw new ProglogError("unsafe-change", detail, { retryable: false });

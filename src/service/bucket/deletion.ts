@@ -152,8 +152,6 @@ export class Deletion {
   #dueVersions(): string[] {
     const { replica, notes, limits } = this.#parts;
     const state = stateOf(this.#parts);
-    // If a deletion fails, the next leader must recognize the object as this cluster's orphan.
-    if (!notes.isCommittedWriter) return [];
     const [floor, beforeMs] = [floorOf(state), replica.nowMs() - limits.retiredMs];
     const rows = [...replica.state.bucket.retired.values()].filter(
       ({ name, index, atMs }) =>

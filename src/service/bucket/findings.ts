@@ -117,9 +117,7 @@ function explainAddress({ address, clusterAddress, failure, member, isLeader }: 
         detail:
           `${member.name} has --bucket, but the cluster doesn't use a bucket yet. ` +
           "Nothing is backed up.",
-        action:
-          "If this persists, give every node the same --bucket. Upgrade members that run a " +
-          "release before 0.4.0. Start or remove members that are down.",
+        action: "If this persists, give every node the same --bucket.",
       },
     ];
   }

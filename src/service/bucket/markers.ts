@@ -29,7 +29,6 @@ export class Markers {
    */
   async step(hasJournal: boolean): Promise<void> {
     const { replica, access, notes, clock, limits, term, signal } = this.#parts;
-    if (!notes.isCommittedWriter) return;
     const { sources = [] } = stateOf(this.#parts);
     const [last, index, atMs] = [this.#last, replica.appliedIndex, clock.now()];
     const isDue =

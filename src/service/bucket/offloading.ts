@@ -120,8 +120,6 @@ export class Offloading {
         signal.throwIfAborted();
       },
     });
-    // If the disk format was raised in this term, this writer may not be committed yet.
-    if (!notes.isCommittedWriter) await notes.addWriter();
     this.underWay.add(name);
     try {
       await access.put(name, buffers, signal);

@@ -12,7 +12,7 @@ import { replaceSegment } from "./replace-segment.js";
 import { salvageSegment } from "./salvage.js";
 import type { SearchParts } from "./search.js";
 
-/** Runs until the signal aborts. The notes and the rewrite that it needs require disk format 5. */
+/** Runs until the signal aborts. */
 export function repairFromKeptFiles(parts: SearchParts): void {
   const { replica, signal } = parts;
   let triedMs = replica.state.bucket.state?.sweptMs;

@@ -4,7 +4,6 @@
  * Only the leader reports the first two, so that an explanation has each of them once.
  */
 import { loadWindowMs } from "../../observability/loop-load.js";
-import { keyCountMax } from "../../state-machine/producers.js";
 import type { KeyMemory } from "../../state-machine/producers.js";
 import { timeText } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
@@ -46,10 +45,6 @@ export function explainLoad({ busyShare, keys }: LoadFacts, leader: NamedMember)
         `Idempotency keys are forgotten after ${timeText(keys.oldestAgeMs)}, because the cluster ` +
         `remembers only the newest ${keys.count}. A retry after that time appends a duplicate.`,
       action:
-        (keys.countMax < keyCountMax
-          ? "Upgrade all nodes and raise the disk format to 8, which remembers " +
-            `${keyCountMax} keys. `
-          : "") +
         "In the busiest programs, use one key for each batch, or a producer with an id. To " +
         "prevent duplicates permanently, use ifUnchanged.",
     });

@@ -146,8 +146,7 @@ class Listing {
     const remedy =
       index.width === wideKeys
         ? "Use shorter keys, or keys that differ earlier."
-        : `To list keys of up to ${wideKeys.wholeBytesMax} bytes, rebuild the index once all ` +
-          "members run 0.10.0 or later: " +
+        : `To list keys of up to ${wideKeys.wholeBytesMax} bytes, rebuild the index: ` +
           "proglog logs set NAME --no-keys && proglog logs set NAME --keys";
     const detail =
       `The keys can't be listed: over ${longKeysMax} keys of more than ${wholeBytesMax} bytes ` +

@@ -76,7 +76,7 @@ export function needsNewCall({ wasCallOld, rules }: Lease): boolean {
 /** The inputs of `afterFailure`, besides the lease and the failure. */
 interface FailureContext {
   readonly settings: Pick<api.QueueSettings, "attempts" | "backoffMs" | "backoffMsMax">;
-  /** The job's own options, if they have been read and the disk format supports them. */
+  /** The job's own options, if they have been read. */
   readonly rules: Lease["rules"];
   /** The job's row, if it has one. */
   readonly parked: ParkedJob | undefined;

@@ -21,7 +21,7 @@ export interface LeaseName extends JobStep {
 
 /**
  * A restored cluster adds this to the term in its leases, so that they differ from the original
- * cluster's. It is 0 if the restore was before format 5, because older members add nothing.
+ * cluster's. It is 0 if the state doesn't name that cluster, because its leases had no floor.
  */
 export function leaseTermFloor({ restored }: MachineState): number {
   return restored?.fromClusterId === undefined ? 0 : restored.leaderEpoch;

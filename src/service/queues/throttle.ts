@@ -10,7 +10,7 @@
  * Invariant: the table never has fewer starts than the last period has had.
  * Asserted in `started`.
  */
-import { newerQueueDefaults } from "../../common/api/queues/settings.js";
+import { optionalQueueDefaults } from "../../common/api/queues/settings.js";
 import { assert, present } from "../../common/assert.js";
 import type { EarlierStarts } from "../../storage/checkpoint/rows.js";
 import type { BacklogParts } from "./backlog.js";
@@ -79,8 +79,8 @@ export class Throttle {
     return this.#count - this.#earlierCount;
   }
 
-  get #limits(): typeof newerQueueDefaults {
-    return { ...newerQueueDefaults, ...this.#parts.queue.settings };
+  get #limits(): typeof optionalQueueDefaults {
+    return { ...optionalQueueDefaults, ...this.#parts.queue.settings };
   }
 
   /** True if the queue has one of the limits. */

@@ -5,7 +5,7 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { producerIdBytesMax } from "../../state-machine/command.js";
-import { epochOf, epochSequences, wrapSequence } from "../../state-machine/kafka/sequences.js";
+import { epochOf, epochSequences } from "../../state-machine/kafka/sequences.js";
 import { gaplessPrefix, keyPrefix } from "../../state-machine/producers.js";
 import type { ProducerSequence } from "../../state-machine/producers.js";
 
@@ -40,7 +40,6 @@ export function keyedProducer(key: string): ProducerSequence {
 
 /**
  * An idempotent Kafka producer. It's called "gapless" because its sequences must be consecutive.
- * The cluster must have disk format 3.
  *
  * @throws ProglogError invalid-request
  */
@@ -60,20 +59,14 @@ export function gaplessProducer(
   return { id: gaplessPrefix + String(id), sequence };
 }
 
-/**
- * Why an append of a gapless producer was refused; undefined if it failed for another reason.
- * Before format 4, sequences can't wrap, so the producer then needs a new epoch.
- */
+/** Why an append of a gapless producer was refused; undefined if it failed for another reason. */
 export function gaplessFault(
   error: ProglogError,
-  { sequence, digest }: ProducerSequence,
-): "gap" | "old-epoch" | "wrapped" | undefined {
+  { sequence }: ProducerSequence,
+): "gap" | "old-epoch" | undefined {
   const next = error.fields["nextSequence"];
   if (error.code !== "sequence-too-old" || typeof next !== "number") return undefined;
-  const epochsBehind = epochOf(next) - epochOf(sequence);
-  if (epochsBehind > 0) return "old-epoch";
-  const hasWrapped = epochsBehind === 0 && next % epochSequences >= wrapSequence;
-  return hasWrapped && digest === undefined ? "wrapped" : "gap";
+  return epochOf(next) > epochOf(sequence) ? "old-epoch" : "gap";
 }
 
 /**

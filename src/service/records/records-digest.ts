@@ -3,7 +3,7 @@
  * sequence.
  *
  * It covers keys, values and headers. It leaves out the producer's times, because clients may give
- * a retry new ones. Digests are stored (format 4), so the result must never change.
+ * a retry new ones. Digests are stored, so the result must never change.
  */
 import { createCipheriv } from "node:crypto";
 

@@ -663,8 +663,8 @@ export class RaftLogStore {
   }
 
   /**
-   * Writes a last frame, which says that everything before it was durable (its barrier). Releases
-   * up to 0.11.0 don't read the mark, and need this to tell damage from a torn tail.
+   * Writes a last frame, which says that everything before it was durable (its barrier). It tells
+   * damage from a torn tail even if the mark is lost.
    */
   async #seal(): Promise<void> {
     const active = this.#files.at(-1);

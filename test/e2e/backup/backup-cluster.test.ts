@@ -22,7 +22,6 @@ import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { cleanEnvironment } from "../../support/environment.js";
 import { TestAuthority } from "../../support/security/certificates.js";
-import { FakeCluster } from "../../unit/client/grpc/fake-cluster.js";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 const flags = ["--max-record-bytes", "256KiB", "--segment-bytes", "1MiB"];
@@ -266,13 +265,6 @@ const quiet = {
   openOutput: () => expect.unreachable(),
   signal: new AbortController().signal,
 };
-
-test("a backup of nodes before 0.3.0 says that they are too old", async () => {
-  const old = await FakeCluster.start(2);
-  const saving = backup({ file: join(directory, "old"), servers: old.addresses, all: true }, quiet);
-  await expect(saving).rejects.toMatchObject({ code: "not-found" });
-  await expect(saving).rejects.toThrow("0.3.0");
-});
 
 describe("if the node that sends a backup is killed", () => {
   /** Kills and restarts the followers, which a backup asks first. */

@@ -1,7 +1,7 @@
 /** How the dashboard turns what is typed into a form into settings. */
 import { expect, test } from "vitest";
 
-import { newerQueueDefaults, queueDefaults } from "../../../src/common/api/queues/settings.js";
+import { optionalQueueDefaults, queueDefaults } from "../../../src/common/api/queues/settings.js";
 import { changedSettings, logFields, queueFields } from "../../../src/dashboard/data/settings.js";
 
 const before = { retentionMs: 500, retentionBytes: 0, keys: false, attempts: 5 };
@@ -25,5 +25,5 @@ test.each<[Record<string, string>, unknown]>([
 
 test("every setting of a queue has a field, except those with their own buttons", () => {
   const names = [...queueFields.map(({ name }) => name), "paused", "events"];
-  expect(names.sort()).toEqual(Object.keys({ ...queueDefaults, ...newerQueueDefaults }).sort());
+  expect(names.sort()).toEqual(Object.keys({ ...queueDefaults, ...optionalQueueDefaults }).sort());
 });

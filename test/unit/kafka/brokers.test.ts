@@ -1,4 +1,4 @@
-/** How the members of a cluster look as brokers, and what a node promises in an upgrade. */
+/** How the members of a cluster look as brokers, and which versions a node offers. */
 import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
@@ -7,19 +7,18 @@ import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
 import { plainCaller } from "../../../src/common/caller.js";
 import { Brokers } from "../../../src/kafka/brokers.js";
 import { Session } from "../../../src/kafka/session.js";
-import type { ApiVersionRanges, SessionApi } from "../../../src/kafka/session.js";
+import type { SessionApi } from "../../../src/kafka/session.js";
 import { tablesWith } from "./random-requests.js";
 
 interface World {
   readonly self?: string;
   readonly leader?: string | null;
-  readonly format?: number;
   readonly failed?: readonly string[];
 }
 
 /** Each member's host is its id. */
 function brokersOf(ids: readonly string[], world: World = {}): Brokers {
-  const { self = ids[0], leader = ids[0], format = 4, failed = [] } = world;
+  const { self = ids[0], leader = ids[0], failed = [] } = world;
   const status = {
     clusterId: "c",
     node: { id: self },
@@ -31,7 +30,6 @@ function brokersOf(ids: readonly string[], world: World = {}): Brokers {
     cluster: { localStatus: () => status as unknown as ClusterStatus },
     isLeader: () => self === leader,
     term: () => 1,
-    format: () => format,
     kafkaAddrOf: (id) => `${id}:9092`,
     hasFailed: (id) => failed.includes(id),
   });
@@ -53,8 +51,7 @@ function twins(): [string, string] {
   }
 }
 
-test("brokers keep the ids of release 0.3.0 until format 4, and then have three bytes", () => {
-  expect(idsOf(["a", "b"], { format: 3 })).toEqual({ a: 0x68b7be43, b: 0x71beeff9 });
+test("a broker's id has the last three bytes of a checksum", () => {
   expect(idsOf(["a", "b"])).toEqual({ a: 0xb7be43, b: 0xbeeff9 });
 });
 
@@ -72,20 +69,21 @@ test("a node without a leader lists all members, and is the controller itself", 
   const view = brokersOf(["a", "b", "c"], cutOff).view();
   expect(view.brokers.map(({ host }) => host)).toEqual(["a", "b", "c"]);
   expect(view).toMatchObject({ leader: undefined, controllerId: view.selfId });
-  expect(brokersOf(["a", "b", "c"], { ...cutOff, format: 3 }).view().controllerId).toBe(-1);
 });
 
-test("a node promises only what all members know by the disk format", () => {
-  const offerAt = (format: number): Record<string, number> => {
-    const apiVersions = tablesWith(brokersOf(["a"], { format })).get(18) as SessionApi;
-    const answer = apiVersions.greet({}, new Session({}, plainCaller), 3, 0);
-    return Object.fromEntries(
-      (answer as { apis: ApiVersionRanges }).apis.map((row) => [row.name, row.last]),
-    );
-  };
-  expect(Object.keys(offerAt(3))).toHaveLength(27);
-  expect(offerAt(3)).toMatchObject({ Metadata: 9, Fetch: 12 });
+test("a node offers every version that it answers", () => {
+  const tables = tablesWith(brokersOf(["a"]));
+  const answer = (tables.get(18) as SessionApi).greet({}, new Session({}, plainCaller), 3, 0);
+  const { apis } = answer as { apis: { key: number; last: number }[] };
+  const offered = Object.fromEntries(
+    apis.map(({ key, last }) => [tables.get(key)?.name ?? "", last]),
+  );
+  expect(apis).toHaveLength(tables.size);
   // @platformatic/kafka names a topic by its id in every Fetch, once Metadata has told it the id.
-  expect(offerAt(4)).toMatchObject({ Metadata: 12, Fetch: 13, DescribeCluster: 1 });
-  expect([6, 7].map((format) => offerAt(format)["ConsumerGroupHeartbeat"])).toEqual([undefined, 1]);
+  expect(offered).toMatchObject({
+    Metadata: 12,
+    Fetch: 13,
+    DescribeCluster: 1,
+    ConsumerGroupHeartbeat: 1,
+  });
 });

@@ -65,7 +65,7 @@ function lastPartition(): object | undefined {
   return node.core.logs.describe("c~1");
 }
 
-/** Stores a topic as release 0.3.0 does. */
+/** Stores a topic that has only the text of its settings. */
 async function createOld(config: Config): Promise<void> {
   await node.run(node.core.topics.create("c", 2, { config }));
 }

@@ -1,4 +1,4 @@
-/** Whether a follower lists its topics for its first Kafka client while the leader is silent. */
+/** What a node that can't catch up tells its first Kafka client. */
 import { expect, onTestFinished, test } from "vitest";
 
 import { present } from "../../../src/common/assert.js";
@@ -7,8 +7,25 @@ import type { AdminParts } from "../../../src/kafka/admin/parts.js";
 import type { KafkaCall } from "../../../src/kafka/api.js";
 import { Brokers } from "../../../src/kafka/brokers.js";
 import { TestCluster } from "../../../src/testing/index.js";
+import type { TestNode } from "../../../src/testing/index.js";
+import { startBucketCluster } from "../../support/bucket-cluster.js";
 
 const listed = { topics: expect.arrayContaining([expect.objectContaining({ name: "t" })]) as [] };
+
+async function ask(node: TestNode, name: string, request: object): Promise<unknown> {
+  const { core, process: clock } = present(node.life, "the node runs");
+  const brokers = new Brokers({
+    cluster: core.cluster,
+    isLeader: () => false,
+    term: () => core.replica.term,
+    kafkaAddrOf: () => "host:9092",
+    hasFailed: () => false,
+  });
+  const parts: Partial<AdminParts> = { services: core, clock, brokers };
+  const call: Partial<KafkaCall> = { version: 1, may: () => true, turn: () => undefined };
+  const api = metadataApis(parts as AdminParts).find((one) => one.name === name);
+  return api?.handle(request, call as KafkaCall);
+}
 
 test.each([
   ["answers during a pause of the leader", { silentMs: 0, restarts: false }, listed],
@@ -24,19 +41,24 @@ test.each([
   if (restarts) await follower.restart();
   await cluster.advance(silentMs);
 
-  const { core, process: clock } = present(follower.life, "the follower runs");
-  const brokers = new Brokers({
-    cluster: core.cluster,
-    isLeader: () => false,
-    term: () => core.replica.term,
-    format: () => core.replica.formats.applied,
-    kafkaAddrOf: () => "host:9092",
-    hasFailed: () => false,
-  });
-  const parts: Partial<AdminParts> = { services: core, clock, brokers };
-  const call: Partial<KafkaCall> = { version: 1, may: () => true, turn: () => undefined };
-  const [metadata] = metadataApis(parts as AdminParts);
-  const answer = metadata?.handle({ topics: null }, call as KafkaCall);
+  const answer = ask(follower, "Metadata", { topics: null });
   await cluster.advance(1000);
   expect([await answer]).toMatchObject([expected]);
+});
+
+test("a node that doesn't know the members yet describes no cluster", async () => {
+  const { cluster, nodes, time } = await startBucketCluster({ options: { bucket: undefined } });
+  const follower = present(cluster.followers()[0], "there is a follower");
+  for (const node of cluster.nodes) if (node !== follower) node.pause();
+  await follower.stop();
+  const { disk } = present(nodes.get(follower.name), "it has a disk");
+  for (const name of await time.wait(disk.list(""))) await time.wait(disk.removeTree(name));
+  follower.launch();
+  await cluster.advance(1000);
+  const answers = Promise.all([
+    ask(follower, "Metadata", { topics: [] }),
+    ask(follower, "DescribeCluster", { endpoint: 1 }),
+  ]);
+  await cluster.advance(1000);
+  expect(await answers).toEqual(["close", "close"]);
 });

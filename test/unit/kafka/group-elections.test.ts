@@ -29,8 +29,8 @@ afterEach(async () => {
   await net.close();
 });
 
-async function start(limits?: Partial<GroupLimits>, format?: number): Promise<void> {
-  nodes = new Map(net.members.map(({ id }) => [id, new Node(net, id, limits, format)]));
+async function start(limits?: Partial<GroupLimits>): Promise<void> {
+  nodes = new Map(net.members.map(({ id }) => [id, new Node(net, id, limits)]));
   await findLeader();
 }
 
@@ -40,8 +40,8 @@ async function findLeader(except?: string): Promise<void> {
   );
 }
 
-async function startWithTopic(limits?: Partial<GroupLimits>, format?: number): Promise<void> {
-  await start(limits, format);
+async function startWithTopic(limits?: Partial<GroupLimits>): Promise<void> {
+  await start(limits);
   await node.createTopic();
 }
 
@@ -147,20 +147,6 @@ describe("after an election", () => {
     await node.pair();
     await handOver();
     expect(await node.join({ groupId: "h" })).toMatchObject({ errorCode: 81 });
-  });
-
-  test("members join again, and aren't static, until all nodes can store them", async () => {
-    await startWithTopic({}, 3);
-    const members = await node.pair({ instanceId: "a" }, { instanceId: "a" });
-    expect(await beats(...members)).toEqual([0, 0]);
-    await handOver();
-    expect(await beats(...members)).toEqual([25, 25]);
-    const again = await node.pair();
-    expect(net.replica(leaderId).formats.applied).toBe(3);
-    for (const member of net.members) net.replica(leaderId).hearAddress({ ...member, format: 4 });
-    expect(await beats(...again)).toEqual([0, 0]);
-    await handOver();
-    expect(await beats(...again)).toEqual([0, 0]);
   });
 });
 

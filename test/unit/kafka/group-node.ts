@@ -12,7 +12,6 @@ import { Cursors } from "../../../src/service/cursors/cursors.js";
 import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
 import { Topics } from "../../../src/service/kafka/topics.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
-import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { ReplicaNet } from "../replica/replica-net.js";
 import { manualClock, settled } from "../storage/simulated.js";
 
@@ -40,14 +39,8 @@ export class Node {
   readonly cursors: Cursors;
   readonly #apis: ReturnType<typeof groupApis>;
 
-  constructor(
-    net: ReplicaNet,
-    id: string,
-    limits: Partial<GroupLimits> = {},
-    format = formatVersionMax,
-  ) {
+  constructor(net: ReplicaNet, id: string, limits: Partial<GroupLimits> = {}) {
     const replica = net.replica(id);
-    for (const member of net.members) replica.hearAddress({ ...member, format });
     const sizes = { recordBytesMax: 1000, appendBytesMax: 4000 };
     const logs = new ReplicatedLogs({
       random: systemRandom,

@@ -266,13 +266,6 @@ describe("offsets", () => {
     await node.ask("OffsetCommit", request as object, { version: 0 });
     expect(await node.fetch()).toEqual(["7", "-1"]);
   });
-
-  test("aren't committed while a member of the cluster is too old", async () => {
-    node = new Node(net, "n1", {}, 2);
-    await node.logs.put("t", {});
-    expect(await node.commit(outside, [0])).toEqual([codes.policyViolation]);
-    expect(net.replica("n1").formats.applied).toBe(2);
-  });
 });
 
 test("a caller that may only use other logs can't see or disturb a group", async () => {

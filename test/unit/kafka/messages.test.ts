@@ -14,7 +14,7 @@ import { damaged, forSeeds, fuzzing, randomBytes } from "./records/seeds.js";
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
 
-test("the APIs of release 0.3.0 and the admin calls of Kafka 2.8 are offered", () => {
+test("the APIs of records, groups and topics, and the admin calls of Kafka 2.8 are offered", () => {
   const keys = [0, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22];
   const more = [32, 33, 35, 36, 37, 42, 44, 47];
   const added = [29, 30, 31, 43, 45, 46, 48, 49, 50, 51, 60];

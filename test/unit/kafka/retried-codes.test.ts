@@ -105,7 +105,6 @@ class Broker {
       cluster: core.cluster,
       isLeader: () => core.replica.isLeader,
       term: () => core.replica.term,
-      format: () => core.replica.formats.applied,
       kafkaAddrOf: () => "host:9092",
       hasFailed: () => false,
     });

@@ -1,4 +1,4 @@
-/** Which settings a topic takes, and what becomes of the bad ones that release 0.3.0 has stored. */
+/** Which settings a topic takes, and what becomes of bad ones that it has stored. */
 import { expect, test } from "vitest";
 
 import { removalDefaults } from "../../../src/common/api/cleaning/removal.js";

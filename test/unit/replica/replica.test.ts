@@ -5,7 +5,7 @@ import { afterEach, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
 import { Replica } from "../../../src/replica/replica.js";
-import { tableEntries } from "../../../src/state-machine/table.js";
+import { tableKinds } from "../../../src/state-machine/table.js";
 import { ReplicaNet, append, texts, until } from "./replica-net.js";
 
 let net: ReplicaNet;
@@ -27,7 +27,7 @@ test("a replica has at most 50 public members, and none for a table", async () =
     .flatMap((holder) => Object.getOwnPropertyNames(holder))
     .filter((name) => name !== "constructor");
   expect(members.length).toBeLessThanOrEqual(50);
-  expect(members.filter((name) => name in tableEntries)).toEqual([]);
+  expect(members.filter((name) => name in tableKinds)).toEqual([]);
 });
 
 test("a single node assigns consecutive offsets, and remembers them after a power cut", async () => {

@@ -7,10 +7,12 @@ import { expect, test } from "vitest";
 import { recover } from "../../../src/restore/recover.js";
 import { restore } from "../../../src/restore/restore.js";
 import { present } from "../../../src/common/assert.js";
-import { formatFor } from "../../../src/common/formats.js";
-import { ClusterBackups, inFormat } from "../../../src/service/logs/cluster-backups.js";
+import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
 import { BackupReader } from "../../../src/storage/backup-file.js";
-import { formatOf, formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
+import {
+  decodeCheckpoint,
+  encodeCheckpoint,
+} from "../../../src/storage/checkpoint/checkpoint-text.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Rows } from "../../../src/storage/checkpoint/rows.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
@@ -116,16 +118,26 @@ function groupOf(group: string, generation: number) {
   };
 }
 
-async function fromFile(source: Source, format?: number): Promise<BucketCluster> {
+/** The checkpoint of a backup that was converted to format 7: its first line has the keys. */
+function converted(text: Buffer): Buffer {
+  const { keyPages, ...state } = present(decodeCheckpoint(text), "the text is a checkpoint");
+  const older = encodeCheckpoint({ ...state, keyPages: [], format: 7 }).toString();
+  return Buffer.from(`{"keyPages":${JSON.stringify(keyPages)},${older.slice(1)}`);
+}
+
+async function fromFile(source: Source, edit = (text: Buffer) => text): Promise<BucketCluster> {
   const { replica, snapshots: sending } = source.core();
   const { clock } = source.time;
   const backups = new ClusterBackups({ replica, sending, clock, random: new SeededRandom(1) });
   const pieces: Buffer[] = [];
-  await source.time.wait(backups.send(async (bytes) => void pieces.push(bytes), format));
+  await source.time.wait(backups.send(async (bytes) => void pieces.push(bytes)));
   async function* chunks(): AsyncGenerator<Buffer> {
     yield await Promise.resolve(Buffer.concat(pieces));
   }
   const backup = await BackupReader.open("backup", chunks());
+  const { contents } = backup;
+  if (contents.kind === "cluster")
+    Object.assign(contents, { checkpoint: edit(contents.checkpoint) });
   return startWith(source.store, async (disk) =>
     restore({ ...source.partsFor(disk), backup, segmentBytes: 4096 }),
   );
@@ -142,10 +154,10 @@ async function inPlace(source: Source): Promise<BucketCluster> {
 
 test.each([
   ["a restore from a file", fromFile],
-  ["a restore of an older command's backup", async (source: Source) => fromFile(source, 7)],
+  ["a restore of an older command's backup", async (source: Source) => fromFile(source, converted)],
   ["a restore from a bucket", async (source: Source) => source.revive()],
   ["a recovery", inPlace],
-])("after %s, new rows leave the old ones of every table alone", async (how, found) => {
+])("after %s, new rows leave the old ones of every table alone", async (_, found) => {
   const source = await startSource();
   await fillTables(source, "old");
   await source.mark();
@@ -166,35 +178,8 @@ test.each([
     const rows = rowsOf(state, table);
     const kept = fates[table] === "kept" ? rowsOf(old, table) : [];
     const dropped = fates[table] === "kept" ? [] : rowsOf(old, table);
-    // An older format can't store the width of an index, so the restored one is narrow.
-    const lost = table === "logs" && how.includes("older") ? { hasWideKeys: undefined } : undefined;
-    for (const row of kept)
-      expect.soft(rows, table).toContainEqual(lost ? { ...Object(row), ...lost } : row);
+    for (const row of kept) expect.soft(rows, table).toContainEqual(row);
     for (const row of dropped) expect.soft(rows, table).not.toContainEqual(row);
     expect.soft(rows.length, table).toBeGreaterThan(kept.length);
-  }
-});
-
-test("a backup for each older command keeps all that its format can store", async () => {
-  const source = await startSource();
-  const client = source.cluster.client();
-  await client.createLog("events", { keys: true });
-  const log = client.log("jobs", { create: true });
-  const queue = log.queue("q", { priorities: true, events: "events", tenantSeparator: "/" });
-  await queue.add("job");
-  await queue.cancel({ offsets: [0], state: "any" });
-  // The next release has this format, so today's command is an older one too.
-  const state = { ...(await stateOf(source)), format: formatVersionMax + 1 };
-  for (let format: number = formatFor.queues; format <= formatVersionMax; format += 1) {
-    const older = inFormat(format, state);
-    expect(JSON.stringify(older.named).includes("hasWideKeys")).toBe(format >= formatFor.wideKeys);
-    expect(JSON.stringify(older.queues).includes("tenant")).toBe(format >= formatFor.tenants);
-    const { priorities = false, events } = present(older.queues[0], "it has the queue").settings;
-    expect([formatOf(older), older.outcomes.length > 0, priorities, events !== undefined]).toEqual([
-      format,
-      format >= formatFor.jobOutcomes,
-      format >= formatFor.jobOptions,
-      format >= formatFor.queueEvents,
-    ]);
   }
 });

@@ -529,6 +529,7 @@ describe("a node report", () => {
     startOffset: 0,
     endOffset: 0,
     endOffsetMax: 0,
+    logs: [],
     damage: [],
     learners: [],
     voters: ["a", "b", "c", "d", "e"].slice(0, voters).map(member),

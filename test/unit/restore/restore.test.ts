@@ -18,7 +18,7 @@ import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
 import { everyLog } from "../../../src/security/log-scope.js";
 import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
-import { backupHeaderBytes, BackupReader, BackupWriter } from "../../../src/storage/backup-file.js";
+import { BackupReader, BackupWriter } from "../../../src/storage/backup-file.js";
 import type { SavedLog } from "../../../src/storage/backup-file.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { DiskError, readWholeFile, writeAll } from "../../../src/storage/disk/disk.js";
@@ -525,37 +525,6 @@ describe("a backup of a cluster", () => {
     );
     const keeping = backups.send(async () => dropRecords(started));
     await expect(settled(started, keeping)).rejects.toMatchObject({ code: "disk-full" });
-  });
-
-  test("is in format 3 for the command of release 0.3.0, and has every record", async () => {
-    const started = await source();
-    await settled(started, started.life.core.replica.formats.raise());
-    expect(started.life.core.replica.formats.applied).toBe(11);
-    const pieces: Buffer[] = [];
-    await settled(
-      started,
-      backupsOf(started).send(async (bytes) => void pieces.push(bytes), 3),
-    );
-    const backup = Buffer.concat(pieces);
-    expect(backup.readUInt16BE(backupHeaderBytes + 2)).toBe(3);
-    expect(backup.includes('"rowCount"')).toBe(true);
-    const disk = quickDisk();
-    await restored(disk, { backup });
-    expect(await logsOf(await startOn(disk))).toEqual(await logsOf(started));
-  });
-
-  test.each([4, 5, 6])("has format %i for the command of that release", async (format) => {
-    const started = await source();
-    const pieces: Buffer[] = [];
-    await settled(
-      started,
-      backupsOf(started).send(async (bytes) => void pieces.push(bytes), format),
-    );
-    const backup = Buffer.concat(pieces);
-    expect([
-      backup.readUInt16BE(backupHeaderBytes + 2),
-      backup.includes(`"format":${format}`),
-    ]).toEqual([format, true]);
   });
 
   test("is refused while the node sends two others", async () => {

@@ -7,7 +7,6 @@ import { runProglog } from "../../../src/cli/proglog/command-line.js";
 import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { present } from "../../../src/common/assert.js";
 import { segmentPath } from "../../../src/storage/commit-log/segment.js";
-import { startBucketCluster } from "../../support/bucket-cluster.js";
 import type { BucketClusterOptions } from "../../support/bucket-cluster.js";
 import { drained } from "../../support/drained.js";
 import { startSource } from "../restore/bucket/source.js";
@@ -240,16 +239,6 @@ describe("three members", () => {
     await world.expectWithout(3);
     expect(world.logged("segment-damaged").filter(({ node }) => node === down.name)).toEqual([]);
     expect(world.logged("snapshot-transfer-ended").length > 0).toBe(count > 0);
-  });
-
-  test("refuse while one of them knows only format 4", async () => {
-    const { cluster } = await startBucketCluster({ options: noBucket, limits: { format: 4 } });
-    const { replica } = coreOf(cluster.leader());
-    for (const member of replica.status().configuration.voters)
-      replica.hearAddress({ ...member, format: 4 });
-    const accepting = cluster.client().cluster.acceptDamage("default");
-    await expect(accepting).rejects.toMatchObject({ code: "unsafe-change" });
-    expect(replica.formats.applied).toBe(4);
   });
 
   test("run one search at a time, which ends with the term", async () => {

@@ -220,7 +220,7 @@ const healthy = {
 test.each([
   [{ isForked: true }, "error bucket-forked", "proglog-node recover"],
   [{ isCopying: true }, "info bucket-copying", "don't run proglog bucket forget"],
-  [{ clusterAddress: undefined }, "warning bucket-unused", "before 0.4.0"],
+  [{ clusterAddress: undefined }, "warning bucket-unused", "the same --bucket"],
   [{ error: "EIO" }, "warning bucket-work-failed", "damaged data"],
   [
     { failure: { fault: "unavailable", message: "No answer.", forMs: 60_000 } },

@@ -96,12 +96,3 @@ test("old keys aren't reported if their timestamps are ahead of the cluster's ti
   clock.ms = 600_000;
   expect(isReported(producers, -3_600_000)).toBe(false);
 });
-
-test("only a cluster with the smaller table is advised to raise its disk format", () => {
-  const isAdvised = [32_768, keyCountMax].map((count) => {
-    const keys = { count, countMax: count, oldestAgeMs: 0, hasForgotten: true };
-    const [finding] = explainLoad({ busyShare: 0, keys }, { id: "1", name: "n1" });
-    return finding?.action.includes("disk format");
-  });
-  expect(isAdvised).toEqual([true, false]);
-});

@@ -8,8 +8,7 @@ import { LogScope } from "../../../src/security/log-scope.js";
 import { anybody, servicesOf } from "./calls.js";
 import { ClusterWorld, memberOf } from "./cluster-world.js";
 
-/** With these fields, no request needs the check for an older leader. */
-const request = { log: "orders", settings: {}, state: "dead", key: "k" } as In<Name>;
+const request = { log: "orders" } as In<Name>;
 const atLeader = operationNames.filter((name) => operations[name].at === "leader");
 
 /** A follower of `b`, without logs or cursors. */

@@ -51,7 +51,6 @@ function serviceOn(
   replica: Replica,
   own: Pick<ReplicatedLogsParts, "peers" | "retention"> & { id: string },
 ): ReplicatedLogs {
-  for (const member of net.members) replica.hearAddress({ ...member, format: 2 });
   return new ReplicatedLogs({
     random: systemRandom,
     ...own,
@@ -306,21 +305,6 @@ test("refuses a log above the limit, and one with an invalid name", async () => 
   await expect(leader.delete("default")).rejects.toThrow(ProglogError);
 });
 
-test("refuses the first log while a member doesn't support named logs", async () => {
-  const [leader] = await cluster(1);
-  if (leader === undefined) throw new Error("there is a node");
-  const member = { id: "old", name: "old", rpcAddr: "old:1", httpAddr: "old:2" };
-  const replica = net.replica("n1");
-  await replica.changeConfiguration({ type: "addLearner", member });
-  await expect(leader.put("e", {})).rejects.toMatchObject({
-    code: "unsafe-change",
-    retryable: true,
-    message: expect.stringContaining("old") as string,
-  });
-  replica.hearAddress({ ...member, format: 1 });
-  await expect(leader.put("e", {})).rejects.toMatchObject({ retryable: false });
-});
-
 test("a read of a new log waits until the node knows the log", async () => {
   const [leader, , behind] = await cluster();
   if (leader === undefined || behind === undefined) throw new Error("there are three nodes");
@@ -437,45 +421,4 @@ test("a node doesn't report its logs as unknown while it installs a snapshot", a
   expect((await listed).logs.map(({ name }) => name)).toEqual(["a", "default"]);
   expect((await idle).value).toMatchObject({ offset: 1 });
   await follower.return();
-});
-
-test("the first change after every member runs the newest release raises the format", async () => {
-  const leader = leaderOf(await cluster());
-  const replica = net.replica("n1");
-  const [, second, third] = net.members.map((member) => ({ ...member, format: 3 }));
-  if (second === undefined || third === undefined) throw new Error("there are three nodes");
-  replica.hearAddress(second);
-  await leader.put("a", {});
-  expect(replica.formats.applied).toBe(2);
-  replica.hearAddress(third);
-  net.cut("n3");
-  await until(() => !replica.isHeard("n3") || undefined);
-  await leader.put("b", {});
-  expect(replica.formats.applied).toBe(2);
-  net.heal();
-  await until(() => replica.isHeard("n3") || undefined);
-  await leader.put("b", {});
-  expect(replica.formats.applied).toBe(2);
-  await leader.put("c", {});
-  for (const { id } of net.members) {
-    await until(() => net.replica(id).formats.applied === 3 || undefined);
-  }
-});
-
-test("a leader counts a format as needed as soon as it proposes an entry of it", async () => {
-  await cluster(1);
-  const replica = net.replica("n1");
-  const raising = replica.formats.raise();
-  expect([replica.formats.applied, replica.formats.needed]).toEqual([1, 11]);
-  await raising;
-});
-
-test("a leader raises the format as far as all members know it", async () => {
-  await cluster(3);
-  const replica = net.replica("n1");
-  for (const format of [3, 4, 5, 6, 7, 8, 9, 10]) {
-    for (const member of net.members) replica.hearAddress({ ...member, format });
-    await replica.formats.raise();
-    expect(replica.formats.applied).toBe(format);
-  }
 });

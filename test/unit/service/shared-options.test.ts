@@ -58,14 +58,6 @@ test("a voter that the leader has never heard holds back the options, but not a 
   expect(await findings("retention-waits")).toEqual([]);
 });
 
-test("a voter of an older release doesn't end retention", async () => {
-  const { trims, findings } = await clusterOf({ retentionBytes: 1024 }, { retentionBytes: 1024 });
-  const older = simulatedOf({ name: "n3" }).life?.self ?? expect.unreachable();
-  simulatedOf({ name: "n1" }).life?.core.replica.hearAddress({ ...older, options: {} });
-  expect(await trims()).toBe(true);
-  expect(await findings("options-differ")).toEqual([]);
-});
-
 test("names the other options that differ, without a password", async () => {
   const odd = { kafkaPartitions: 4, bucketEndpoint: "http://me:secret@store:9000" };
   const found = await (await clusterOf(odd, {})).findings("options-differ");

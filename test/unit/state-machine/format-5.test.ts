@@ -19,7 +19,7 @@ const rowsOf = (table: ScheduleTable) =>
 test("old entries overwrite as they did, and the repair makes a restart irrelevant", () => {
   const running = open({ schedules, format: 4 });
   running.apply({ type: "put", ...declared("c") });
-  expect([rowsOf(running), running.needsRepair]).toEqual([["1c", "2b"], true]);
+  expect(rowsOf(running)).toEqual(["1c", "2b"]);
   const restarted = open({ ...running.capture(), floors: running.floors(), format: 4 });
   for (const table of [running, restarted]) {
     table.repair();

@@ -89,13 +89,12 @@ test("a new key changes only the last page", () => {
   expect(() => open(1000, false).packKeys(before.toSpliced(1, 1))).toThrow("follow each other");
 });
 
-test("a backup for an older command has the keys, but no table that the command would refuse", () => {
+test("a backup that was converted for an older command has its keys in the first line", () => {
   const keyPages = fill(open(1000, true), 0, 600).keyPages?.rows() ?? [];
   const floors = { epoch: 0, position: 0, queue: 0 };
   const state = { ...emptyCheckpoint, floors, keyPages, format: 7 };
-  const text = encodeCheckpoint(state);
-  expect(JSON.parse(text.toString())).toMatchObject({ format: 7, rows: 0 });
-  expect(decodeCheckpoint(text)).toEqual(state);
+  const head = JSON.parse(encodeCheckpoint({ ...state, keyPages: [] }).toString()) as object;
+  expect(decodeCheckpoint(Buffer.from(JSON.stringify({ ...head, keyPages })))).toEqual(state);
 });
 
 test("keys whose digests start alike, or share a bucket on another node, are spread", () => {

@@ -1,7 +1,7 @@
 /** The answers to idempotent producers, and the records that they leave in the log. */
 import { crc32 } from "node:zlib";
 
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import { finish } from "../../../../src/common/work-budget.js";
@@ -19,23 +19,21 @@ const wrap = 2 ** 31;
 const other = (): { signal: AbortSignal } => ({ signal: new AbortController().signal });
 
 /** A node that has forgotten producers, so that an unknown one may start anywhere. */
-async function forgetful(format = 4): Promise<RecordNode> {
-  const node = await RecordNode.start({ format, producers: { named: 4, clients: 4, keys: 4 } });
+async function forgetful(): Promise<RecordNode> {
+  const node = await RecordNode.start({ producers: { named: 4, clients: 4, keys: 4 } });
   for (const id of [1, 2, 3, 4]) await node.send(0, "-", { id });
   await node.run(node.core.topics.trim(node.log));
   return node;
 }
 
-describe.each([3, 4])("in format %i", (format) => {
-  const start = async (): Promise<RecordNode> => RecordNode.start({ format });
-
+describe("an idempotent producer", () => {
   test("a retry adds nothing, even with other times or none", async () => {
-    const node = await start();
+    const node = await RecordNode.start();
     const at = (...times: number[]) => times.map((timeMs) => recordWith("a", { timeMs }));
     const offsets = [await node.send(0, at(1, 2)), await node.send(0, at(5, 900))];
     await node.restart();
     expect([...offsets, await node.send(0, at(-1, -1))]).toEqual([0, 0, 0]);
-    expect([await node.text(), node.core.replica.formats.applied]).toEqual(["aa", format]);
+    expect(await node.text()).toBe("aa");
   });
 
   test.each([
@@ -43,7 +41,7 @@ describe.each([3, 4])("in format %i", (format) => {
     ["key", { key: Buffer.from("k") }],
     ["header", { headers: [[Buffer.from("h"), null]] }],
   ] as const)("a record with another %s is appended once", async (_, change) => {
-    const node = await start();
+    const node = await RecordNode.start();
     await node.send(0, "a");
     const changed = [recordWith("a", change)];
     expect([await node.send(0, changed), await node.send(0, changed)]).toEqual([1, 1]);
@@ -51,7 +49,7 @@ describe.each([3, 4])("in format %i", (format) => {
   });
 
   test("a producer goes on after it has given a sequence to more or fewer records", async () => {
-    const node = await start();
+    const node = await RecordNode.start();
     const batches = [
       [0, "a"],
       [0, "bcd"],
@@ -68,7 +66,7 @@ describe.each([3, 4])("in format %i", (format) => {
   });
 
   test("a batch is compared with one that is still under way", async () => {
-    const node = await start();
+    const node = await RecordNode.start();
     const all = ["ab", "ab", "cd", "efg"].map(async (text) => node.post(0, text, other()));
     const offsets = await node.run(Promise.all(all));
     expect(offsets.slice(0, 2)).toEqual([0, 0]);
@@ -76,14 +74,14 @@ describe.each([3, 4])("in format %i", (format) => {
   });
 
   test("other records aren't taken for those that are trimmed", async () => {
-    const node = await start();
+    const node = await RecordNode.start();
     await node.send(0, "a");
     await node.run(node.core.topics.trim(node.log));
     expect([await node.send(0, "b"), await node.text()]).toEqual([1, "b"]);
   });
 
   test("a retry that is cut into other batches adds only its new records", async () => {
-    const node = await start();
+    const node = await RecordNode.start();
     await node.send(0, "ab");
     expect([await node.send(0, "a"), await node.send(1, "bc")]).toEqual([0, 1]);
     await node.send(0, "-", { id: 8 });
@@ -91,13 +89,13 @@ describe.each([3, 4])("in format %i", (format) => {
   });
 
   test("a retry from before the five remembered batches is refused", async () => {
-    const node = await start();
+    const node = await RecordNode.start();
     for (const [at, text] of "abcdef".split("").entries()) await node.send(at, text);
     expect([await node.send(0, "a"), await node.text()]).toEqual([gap, "abcdef"]);
   });
 
   test("no batch of an unknown producer overtakes a refused one", async () => {
-    const node = await forgetful(format);
+    const node = await forgetful();
     node.isLeader = false;
     expect(await node.send(0, "a")).toBe("notLeaderOrFollower");
     node.isLeader = true;
@@ -107,14 +105,14 @@ describe.each([3, 4])("in format %i", (format) => {
   });
 
   test("a batch that another has overtaken on another connection still gets in", async () => {
-    const node = await forgetful(format);
+    const node = await forgetful();
     await node.send(1, "b", other());
     expect([await node.send(0, "a"), await node.send(0, "a")]).toEqual([5, 5]);
     expect([await node.send(2, "c"), await node.text()]).toEqual([6, "bac"]);
   });
 
   test("a producer goes on after a restore, and its retries still add nothing", async () => {
-    const lost = await start();
+    const lost = await RecordNode.start();
     await lost.send(0, "a");
     const node = await RecordNode.restore(await lost.backup());
     await node.restart();
@@ -139,12 +137,16 @@ test("a producer that gave one sequence to several sends goes on after their sum
   expect([await node.send(3, "d"), await node.text()]).toEqual([3, "abcd"]);
 });
 
-test("a batch from before format 4 is compared after the format is raised", async () => {
-  const node = await RecordNode.start({ format: 3 });
+test("a batch that was stored without a digest is compared with its records", async () => {
+  const node = await RecordNode.start();
+  const { gapless } = node.core;
+  const compare = vi
+    .spyOn(gapless, "compare")
+    .mockImplementation(async (rest) => ({ held: [], rest }));
   await node.send(0, "a");
-  await node.run(node.core.replica.formats.raise());
+  compare.mockRestore();
   const offsets = [await node.send(0, "a"), await node.send(0, "b"), await node.send(1, "c")];
-  expect([offsets, node.core.replica.formats.applied]).toEqual([[0, 1, 2], 11]);
+  expect(offsets).toEqual([0, 1, 2]);
 });
 
 test("values that end with their own CRC are told apart", async () => {
@@ -156,7 +158,7 @@ test("values that end with their own CRC are told apart", async () => {
   }
 });
 
-test("the digest that format 4 stores never changes", () => {
+test("the stored digest never changes", () => {
   const records = encodeRecords([{ key: "k", headers: { h: "1" }, value: Buffer.from("v") }]);
   expect(finish(digestOf([{ records, count: 1, offset: 0, timestampMs: 0 }]))).toBe(
     234477593201246,

@@ -78,7 +78,6 @@ export class RecordNode {
     const node = new RecordNode(limits, disk, options);
     await node.#start();
     const { topics, logs } = node.core;
-    // Creating a topic would raise the format.
     const create = [{ name: "t", retentionBytes: 0, retentionMs: 0 }];
     await node.run(logs.catchUp());
     if (topics.get("t") === undefined) await node.run(node.core.replica.changeLogs({ create }));
@@ -95,7 +94,6 @@ export class RecordNode {
         cluster: core.cluster,
         isLeader: () => this.isLeader,
         term: () => leaderEpochOf(core.replica),
-        format: () => core.replica.formats.applied,
         kafkaAddrOf: () => "n1:9092",
         hasFailed: () => false,
       }),

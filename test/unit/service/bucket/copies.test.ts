@@ -8,7 +8,7 @@ import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";
 import { isForked } from "../../../../src/storage/bucket/bucket-state.js";
 import { startSource } from "../../restore/bucket/source.js";
 import type { Source } from "../../restore/bucket/source.js";
-import { codesOf, copyDirectory, inFormat4, restart, runTask } from "./operator.js";
+import { codesOf, copyDirectory, restart, runTask } from "./operator.js";
 import { startWithBucket } from "./world.js";
 
 const noBackup = { nodes: 1, options: { backupKeepMs: 0 }, bucketLimits: { markerMs: 1000 } };
@@ -142,22 +142,26 @@ test("a cluster knows its marker after more elections than it remembers", async 
   expect([notes()?.strangers, notes()?.formerWriters]).toEqual([null, []]);
 });
 
-test.each([false, true])("a fork ends with the copy's objects; from 0.5.0: %s", async (isOld) => {
-  const source = await startSource({}, patient);
-  await runCopy(source, 0);
-  await restart(source);
-  if (isOld) await source.time.wait(source.core().replica.change("bucket", { type: "forked" }, 1));
-  const { length } = source.keys("markers/");
-  await source.fill(20);
-  expect(source.keys("markers/").length).toBeGreaterThan(length);
-  await restart(source);
-  expect(source.events.map(({ event }) => event)).toContain("backup-incomplete");
-  expect(await codesOf(source)).toContain("bucket-forked");
-  await expect(runTask(source, "expire")).rejects.toThrow("Nothing was deleted");
-  await followTheManual(source);
-  await restart(source);
-  expect(source.core().bucket.facts()).toMatchObject({ isForked: false, backupLagMs: 0 });
-});
+test.each([false, true])(
+  "a fork ends with the copy's objects; with a forked entry: %s",
+  async (isOld) => {
+    const source = await startSource({}, patient);
+    await runCopy(source, 0);
+    await restart(source);
+    if (isOld)
+      await source.time.wait(source.core().replica.change("bucket", { type: "forked" }, 1));
+    const { length } = source.keys("markers/");
+    await source.fill(20);
+    expect(source.keys("markers/").length).toBeGreaterThan(length);
+    await restart(source);
+    expect(source.events.map(({ event }) => event)).toContain("backup-incomplete");
+    expect(await codesOf(source)).toContain("bucket-forked");
+    await expect(runTask(source, "expire")).rejects.toThrow("Nothing was deleted");
+    await followTheManual(source);
+    await restart(source);
+    expect(source.core().bucket.facts()).toMatchObject({ isForked: false, backupLagMs: 0 });
+  },
+);
 
 test("`bucket base` notices a copy that has got ahead during the leader's term", async () => {
   const source = await startSource({}, patient);
@@ -166,16 +170,6 @@ test("`bucket base` notices a copy that has got ahead during the leader's term",
   await restart(source);
   for (const [key, bytes] of objects) source.store.plant(key, bytes);
   await followTheManual(source);
-});
-
-test("in format 4, a fork lasts even if the cluster outruns the other journal", async () => {
-  const source = await startSource({}, inFormat4());
-  await runCopy(source, 0);
-  const keys = source.keys();
-  await restart(source);
-  await source.fill(40);
-  await restart(source);
-  expect([source.core().bucket.facts().isForked, source.keys()]).toEqual([true, keys]);
 });
 
 test.each([

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.js";
 import { present } from "../../../../src/common/assert.js";
 import { startSource } from "../../restore/bucket/source.js";
-import { codesOf, copyDirectory, inFormat4, recoverNode, restart, runTask } from "./operator.js";
+import { codesOf, copyDirectory, recoverNode, restart, runTask } from "./operator.js";
 import { dayMs, startWithBucket } from "./world.js";
 
 const hourMs = dayMs / 24;
@@ -88,21 +88,6 @@ test("a time without its unit applies only through `bucket expire`", async () =>
   expect([source.bases(), await codesOf(source)]).toEqual([bases, ["backup-keep-lowered"]]);
   expect(await runTask(source, "expire")).toMatchObject({ keepMs: 3000 });
   await source.cluster.until(() => source.bases()[0]?.index !== bases[0]?.index);
-});
-
-test("in format 4, a slip deletes nothing either, and no entry has notes", async () => {
-  let backupKeepMs = dayMs;
-  const source = await startSource({}, { optionsOf: () => ({ backupKeepMs }), ...inFormat4() });
-  await source.fill(4);
-  const orphan = `${source.keys("segments/")[0]}0`;
-  source.store.plant(orphan, Buffer.alloc(8));
-  const keys = source.keys();
-  backupKeepMs = 30;
-  await restart(source);
-  await source.cluster.advance(10_000);
-  expect(source.keys()).toEqual(expect.arrayContaining(keys));
-  expect(await codesOf(source)).toEqual(["bucket-foreign-objects", "backup-keep-lowered"]);
-  expect(source.core().replica.state.bucket.state?.notes).toBeUndefined();
 });
 
 test("the advice for a full bucket makes room without an upload", async () => {

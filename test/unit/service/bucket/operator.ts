@@ -1,7 +1,4 @@
 /** What an operator does with a simulated cluster that has a bucket. */
-import { onTestFinished, vi } from "vitest";
-
-import { Formats } from "../../../../src/replica/formats.js";
 import { recover } from "../../../../src/restore/recover.js";
 import { present } from "../../../../src/common/assert.js";
 import { replaceFile } from "../../../../src/storage/disk/disk.js";
@@ -65,11 +62,4 @@ export async function runTask({ cluster, core, time }: Running, action: "base" |
     await cluster.advance(100);
   }
   throw new Error(`bucket ${action} doesn't end`);
-}
-
-/** The options of a cluster in which a member runs release 0.4.0. */
-export function inFormat4() {
-  const raise = vi.spyOn(Formats.prototype, "raise").mockResolvedValue();
-  onTestFinished(() => raise.mockRestore());
-  return { limits: { format: 4 } };
 }

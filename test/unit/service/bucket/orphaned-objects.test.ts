@@ -1,8 +1,8 @@
 /** Uploads of earlier terms that were never recorded, and that another history may need. */
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
-import { codesOf, copyDirectory, inFormat4, restart, runTask } from "./operator.js";
+import { codesOf, copyDirectory, restart, runTask } from "./operator.js";
 import { startWithBucket } from "./world.js";
 
 const settings = { localBytes: 1, keys: true, tombstoneMs: 0 };
@@ -95,15 +95,12 @@ test("the next leader deletes the tries that the last one has replaced", async (
   expect(world.names("segments/")).toEqual([world.segments()[0]?.stored?.name]);
 });
 
-test("the next leader knows the uploads of one that has raised the format in its term", async () => {
+test("the next leader knows the uploads whose answers were lost", async () => {
   const world = await startWithBucket(settings, {
     ...noBackup,
-    ...inFormat4(),
     bucketLimits: { retiredMs: 500, lookMs: 1000 },
   });
   await world.cluster.advance(3000);
-  vi.restoreAllMocks();
-  await world.run(world.core().replica.formats.raise());
   world.store.onRequest = ({ operation, keys }) =>
     operation === "put" && keys.join().includes("segments/") ? "lost-answer" : undefined;
   await world.fill(4, "ada");

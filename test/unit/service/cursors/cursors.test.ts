@@ -65,7 +65,6 @@ async function cluster(
   } as PeerCalls;
   for (const { id } of net.members) {
     const replica = net.replica(id);
-    for (const member of net.members) replica.hearAddress({ ...member, format: 2 });
     const logs = logsOn(replica, id, peers);
     const clock = manualClock();
     const cursors = new Cursors({ replica, logs, clock, claimMs: lastsMs });
@@ -215,7 +214,6 @@ test("a new leader knows the lease of a claim, and only adds time to find the le
   const [first, second] = await cluster(3);
   if (first === undefined || second === undefined) throw new Error("there are three nodes");
   const [former, leader] = [net.replica("n1"), net.replica("n2")];
-  for (const member of net.members) former.hearAddress({ ...member, format: 3 });
   await first.cursors.change({ ...billing, type: "put", offset: 0 });
   const claim = { ...billing, type: "claim", holder: "one", leaseMs: 2000 } as const;
   await first.cursors.change(claim);
@@ -594,21 +592,6 @@ test("a node that is behind finds a cursor where it stands now", async () => {
   await first.cursors.change({ ...billing, type: "put", offset: 2 });
   net.passes = () => true;
   expect(await second.cursors.find("default", "billing")).toMatchObject({ offset: 2 });
-});
-
-test("no cursor is created and no log is changed while a member runs a release that doesn't support it", async () => {
-  const [node] = await cluster(1);
-  if (node === undefined) throw new Error("there is a node");
-  const replica = net.replica("n1");
-  const member = { id: "old", name: "old", rpcAddr: "old:1", httpAddr: "old:2" };
-  await replica.changeConfiguration({ type: "addLearner", member });
-  replica.hearAddress({ ...member, format: 1 });
-  const refusal = { code: "unsafe-change", retryable: false };
-  const cursor = node.cursors.change({ ...billing, type: "put", offset: 0 });
-  await expect(cursor).rejects.toMatchObject(refusal);
-  const setting = node.logs.put("default", { retentionMs: 1000 });
-  await expect(setting).rejects.toMatchObject(refusal);
-  expect(replica.formats.needed).toBe(1);
 });
 
 test("10 000 cursors that move in one turn share entries of 2000 changes", async () => {

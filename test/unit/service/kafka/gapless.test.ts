@@ -119,20 +119,14 @@ test("a repeat isn't appended because the log can't be read", async () => {
   await expect(send(10, "k")).rejects.toThrow("EIO");
 });
 
-test.each([
-  [3, false],
-  [4, true],
-])("in format %i, a batch has a digest: %s", async (format, has) => {
-  const { gapless, replica } = start();
-  replica.formats.applied = format;
-  expect((await gapless.compare(batchOf(16, "a"))).rest?.producer.digest !== undefined).toBe(has);
+test("a new batch gets a digest", async () => {
+  expect((await start().gapless.compare(batchOf(16, "a"))).rest?.producer.digest).toBeDefined();
 });
 
 test.each([
   [epochSequences, {}, "old-epoch"],
   [wrapSequence - 1, {}, "gap"],
-  [wrapSequence, {}, "wrapped"],
-  [wrapSequence, { digest: 1 }, "gap"],
+  [wrapSequence, {}, "gap"],
   [wrapSequence, { sequence: epochSequences + 1 }, "gap"],
   [null, {}, undefined],
 ])("if %s is due, a refused batch with %j has the fault %s", (nextSequence, terms, fault) => {

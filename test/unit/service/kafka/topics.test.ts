@@ -18,9 +18,8 @@ let logs: ReplicatedLogs;
 let topics: Topics;
 let follower: Topics;
 
-function servicesOf(at: number, format = 3): [ReplicatedLogs, Topics] {
+function servicesOf(at: number): [ReplicatedLogs, Topics] {
   const replica = net.replica(net.members[at]?.id ?? "");
-  for (const member of net.members) replica.hearAddress({ ...member, format });
   const own = new ReplicatedLogs({
     random: systemRandom,
     replica,
@@ -125,34 +124,23 @@ test("changes of settings at the same time don't undo each other", async () => {
   expect(topics.get("orders")?.config).toEqual({ ...config, a: "1", b: "1", c: "1" });
 });
 
-test("no topic is created while a member is too old", async () => {
-  [logs, topics] = servicesOf(0, 2);
-  await expect(topics.create("orders", 2, { config })).rejects.toMatchObject({
-    code: "unsafe-change",
-  });
-});
-
-test("before format 4, a topic stores only the text of its compaction", async () => {
-  const settings = { config, compact: true, compactAfterMs: 5, tombstoneMs: 6 };
-  await topics.create("orders", 1, settings);
-  await topics.change("orders", () => settings);
+test("the text of a topic's settings alone starts no compaction and no offloading", async () => {
+  await topics.create("orders", 1, { config });
+  await topics.change("orders", () => ({ config }));
   const topic = { name: "orders", partitions: [1], config, ...retention };
   expect(topics.get("orders")).toEqual(topic);
-  // Members of release 0.3.0 compare this text when they pass a change on.
-  expect(stampOf(topic)).toBe('[1,0,604800000,[["cleanup.policy","compact"]]]');
-  [logs, topics] = servicesOf(0, 4);
+  const settings = { config, compact: true, compactAfterMs: 5, tombstoneMs: 6, localBytes: 7 };
   await topics.change("orders", () => settings);
   expect(topics.get("orders")).toEqual({ ...topic, ...settings });
 });
 
-test("before format 4, local limits are refused, and a topic stores only their text", async () => {
-  for (const name of ["orders", "default"]) {
-    await expect(logs.put(name, { localMs: 0 })).rejects.toMatchObject({ code: "unsafe-change" });
-  }
-  await topics.create("orders", 1, { config, localBytes: 5 });
-  expect(logs.describe("orders")).not.toHaveProperty("localBytes");
-  [logs, topics] = servicesOf(0, 4);
-  expect((await logs.put("orders", { localBytes: 5 })).log).toMatchObject({ localBytes: 5 });
+test("the stamp of a topic, which members compare, never changes", () => {
+  const topic = { name: "orders", partitions: [1], config, ...retention };
+  const start = '[1,0,604800000,[["cleanup.policy","compact"]]';
+  expect(stampOf(topic)).toBe(`${start}]`);
+  expect(stampOf({ ...topic, localMs: 7, compact: true })).toBe(
+    `${start},["compact",true],["localMs",7]]`,
+  );
 });
 
 test("a trim ends at an offset within the log", async () => {
@@ -184,5 +172,4 @@ test("a producer counts on in a topic that was deleted and created again", async
   await logs.delete("orders");
   await topics.create("orders", 1, { config });
   expect([await append(0, 2 ** 31 - 1), await append(0, 2, 2, 8)]).toEqual([0, "gap"]);
-  expect(await append(0, 1)).toBe("wrapped");
 });

@@ -42,7 +42,6 @@ async function start(): Promise<ReplicatedLogs> {
   await net.startVoters();
   const [{ id } = { id: "" }] = net.members;
   const replica = net.replica(id);
-  for (const member of net.members) replica.hearAddress({ ...member, format: 2 });
   return new ReplicatedLogs({
     random: systemRandom,
     replica,

@@ -11,7 +11,7 @@ import { delayed, hourMs, named, start } from "./world.js";
 const many = (count: number, job: Job): Job[] => Array<Job>(count).fill(job);
 const slow = { backoffMs: hourMs, backoffMsMax: hourMs, leaseMs: hourMs };
 
-test("the hash of a key is the CRC-32 that earlier releases have stored", () => {
+test("the hash of a key is the CRC-32 that stored rows have", () => {
   fc.assert(
     fc.property(fc.string({ unit: "binary" }), (key) => {
       expect(hashOf(keyIdOf({ key }))).toBe(crc32(key) | 0 || 1);

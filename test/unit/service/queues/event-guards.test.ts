@@ -1,10 +1,9 @@
-/** The events of a queue with limited permissions, a wrong clock, and an older backup command. */
+/** The events of a queue with limited permissions or a wrong clock. */
 import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { LogScope } from "../../../../src/security/log-scope.js";
-import { withoutEvents } from "../../../../src/state-machine/queues/table.js";
 import { withoutRefusal } from "../../../../src/wire/call-errors.js";
 import { hourMs, named, start } from "./world.js";
 
@@ -75,13 +74,4 @@ test("an event wakes a reader that waits for it", async () => {
   await world.done(0);
   expect(await world.run(reading)).toMatchObject({ key: "ada" });
   expect(world.core().replica.nowMs() - startMs).toBeLessThan(1000);
-});
-
-test("the state for an older backup command has no field of events", async () => {
-  const world = await withJob();
-  await world.fail(0, { retryMs: hourMs });
-  const state = (await world.run(world.core().replica.checkpoint(true))) ?? expect.unreachable();
-  const fields = /"(events|eventsOf)":/g;
-  expect(JSON.stringify(state).match(fields)).toHaveLength(2);
-  expect(JSON.stringify(withoutEvents(state))).not.toMatch(fields);
 });

@@ -314,13 +314,10 @@ test.each(["ada", null])("a result is never an event (key: %s)", async (key) => 
   await queue.work(() => "sent").ready;
   const { record } = await queue.result(0, { waitMs: 10_000 });
   expect(record?.text()).toBe("sent");
-  const queues = world.queues();
-  const find = queues.findResult.bind(queues);
-  const found = await world.run(find({ log: "events", queueId: 1, job: 0 }, {}));
+  const found = await world.run(
+    world.queues().findResult({ log: "events", queueId: 1, job: 0 }, {}),
+  );
   expect(found.offset).toBe(record?.offset);
-  // An older leader answers like this.
-  queues.findResult = async (request) => find({ ...request, wantsEvent: true } as never, {});
-  expect((await queue.result(0)).record?.text()).toBe("sent");
 });
 
 test("a job that dies before its first attempt has one event", async () => {

@@ -3,7 +3,6 @@ import { expect, test, vi } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { Progress } from "../../../../src/service/queues/progress.js";
-import { withoutPriorities } from "../../../../src/state-machine/queues/table.js";
 import type { Job } from "./world.js";
 import { named, start } from "./world.js";
 
@@ -77,10 +76,6 @@ test("delayed, retried and revived jobs keep their level through an election", a
   );
   for (const next of ["3/1", "2/1"]) expect(await world.take("a", { max: 1 })).toEqual([next]);
   await world.fail(3, { giveUp: true });
-  const saved = present(await world.run(world.core().replica.checkpoint(true)), "it can be saved");
-  const [page] = withoutPriorities(saved).jobPages;
-  expect(JSON.stringify(withoutPriorities(saved))).not.toMatch(/level|priorities/);
-  expect(Math.abs(page?.delayed?.[2] ?? Infinity)).toBeLessThan(2 ** 31);
   await world.newLeader();
   await world.fail(2);
   await world.change("run", "dead");

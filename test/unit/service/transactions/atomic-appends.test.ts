@@ -1,4 +1,4 @@
-/** Atomic appends in a simulated cluster: conflicts, duplicates, permissions and formats. */
+/** Atomic appends in a simulated cluster: conflicts, duplicates and permissions. */
 import { expect, test, vi } from "vitest";
 
 import type { AtomicRequest, RequestPart } from "../../../../src/common/api/transactions/atomic.js";
@@ -195,24 +195,6 @@ test("an erased key has no record, but only in its own log", async () => {
   await expect(send({ parts: [check("a"), check("b"), write("c")] })).rejects.toMatchObject({
     fields: { log: "b", lastOffset: 0 },
   });
-});
-
-test("a member that lacks format 5 stops the call until it is upgraded", async () => {
-  const { cluster } = await startBucketCluster({
-    options: { bucket: undefined },
-    limits: { format: 4 },
-  });
-  const { addresses, formats } = coreOf(cluster.leader()).replica;
-  const heard = addresses.heard.bind(addresses);
-  const older = vi
-    .spyOn(addresses, "heard")
-    .mockImplementation((id) => ({ ...present(heard(id), "it has called"), format: 4 }));
-  const client = cluster.client();
-  const parts = [client, client.log("a", { create: true })].map((log) => ({ log, records: ["v"] }));
-  await expect(client.produceAtomic(parts)).rejects.toEqual(refusedWith("unsafe-change"));
-  older.mockRestore();
-  expect((await client.produceAtomic(parts)).results).toMatchObject([{ offset: 0 }, { offset: 0 }]);
-  expect(formats.applied).toBe(11);
 });
 
 test("200 calls that overtake each other share 64 producers", async () => {

@@ -5,8 +5,6 @@ import { present } from "../../../../src/common/assert.js";
 import {
   QueueTable,
   queueCountMax,
-  withOlderQueues,
-  withoutPriorities,
   workerCountMax,
 } from "../../../../src/state-machine/queues/table.js";
 import type { QueueChange } from "../../../../src/state-machine/queues/table.js";
@@ -263,7 +261,7 @@ test("a job whose outcome another queue has pushed out doesn't pass for done", (
   expect(open({ ...emptyCheckpoint, outcomes }).save().outcomes).toEqual(outcomes);
 });
 
-test("a checkpoint has all fields, and older formats lose only the newer ones", () => {
+test("a checkpoint has all fields", () => {
   const { apply, save, table, join } = mixed();
   const earlier = [{ atMs: 1, count: 2 }];
   join("a");
@@ -277,12 +275,6 @@ test("a checkpoint has all fields, and older formats lose only the newer ones", 
   expect(outcomes[0]?.jobs).toHaveLength(1);
   const row = { queue, log: 1, name: "q", floor: 10, done: 1, skipped: 0, reserved: 1, earlier };
   expect(open(save()).save().queues).toMatchObject([{ ...row, levelFloors: [12] }]);
-  const older = withOlderQueues(withoutPriorities(save()));
-  expect([older.queues, older.outcomes]).toEqual([[{ ...row, settings }], []]);
-  const { jobs, noted } = open(older).own();
-  expect(noted.size).toBe(0);
-  for (const one of [job(11, "waiting"), job(12, "delayed")])
-    expect(jobs.parked(one.offset)).toEqual({ ...one, level: undefined });
 });
 
 test("a queue that was created with options adopts no others", () => {

@@ -12,7 +12,7 @@ import {
 import type { Append } from "../../../../src/state-machine/command.js";
 import type { LogChanges, LogTrim } from "../../../../src/state-machine/log-table.js";
 import { StateMachine } from "../../../../src/state-machine/state-machine.js";
-import { tableEntries } from "../../../../src/state-machine/table.js";
+import { tableKinds } from "../../../../src/state-machine/table.js";
 import type { ChangeOf, TableName } from "../../../../src/state-machine/table.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { closeAll, open } from "../../storage/commit-log/commit-logs-fixture.js";
@@ -40,7 +40,7 @@ async function start() {
   const apply = (frame: Buffer) =>
     machine.apply({ index: machine.appliedIndex + 1, term: 1, kind: "command", frame });
   const change = <Name extends TableName>(name: Name, wanted: ChangeOf<Name>) =>
-    apply(encodeCommand(tableEntries[name].kind, [wanted], 1));
+    apply(encodeCommand(tableKinds[name], [wanted], 1));
   const changeLogs = (changes: LogChanges) => apply(encodeLogChanges(changes, 7));
   const plain = (...appends: Append[]) => apply(encodeParts([{ log: 2, appends }], 1));
   const atomic = (...parts: Append[]) => apply(encodeAtomic({ parts }, 1));
@@ -197,15 +197,15 @@ test("wipes start with format 4, and outcomes and the repair of schedules with 5
   const effects = [3, 4, 5].map((format, nth) => {
     apply(encodeFormat(format, 1));
     apply(encodeLogChanges({ create: [{ name: "t", retentionBytes: 0, retentionMs: 0 }] }, 1));
-    apply(encodeCommand(tableEntries.queues.kind, [{ ...queue, log: nth + 1 }], 1));
+    apply(encodeCommand(tableKinds.queues, [{ ...queue, log: nth + 1 }], 1));
     const knownFrom = machine.queues.get(nth + 1)?.knownFrom;
     apply(encodeLogChanges({ delete: [nth + 1] }, 1));
-    return [machine.cleaning.wipes.wantedMs, knownFrom, machine.schedules.needsRepair];
+    return [machine.cleaning.wipes.wantedMs, knownFrom, machine.schedules.lastSchedule];
   });
   expect(effects).toEqual([
-    [undefined, undefined, true],
-    [1, undefined, true],
-    [1, 0, false],
+    [undefined, undefined, 0],
+    [1, undefined, 0],
+    [1, 0, 8],
   ]);
   expect(machine.capture()).toMatchObject({ restored, floors: { schedule: 8 } });
 });

@@ -202,7 +202,6 @@ describe("a sweep", () => {
     ["a base is just after it", baseAt(40), false],
     ["it's young", { retired: [{ ...version, atMs: dueMs + 1 }] }, true],
     ["its writer is forgotten", { notes: { writers: [] } }, true],
-    ["no entry has notes", { format: 4 }, true],
     ["the log has localMs", { settings: { localMs: 1 } }, true],
     ["the log has localBytes", { settings: { localBytes: 1 } }, true],
     ["the segment is evicted", { segments: [evictedAt(0, { generation: 40 })] }, true],

@@ -76,7 +76,7 @@ async function start(given: Given = {}) {
 test.each<Given>([
   { state: { address: "s3://other" } },
   { objects: [entriesName(21, 30, 2)] },
-  { state: { isForked: true }, format: 4 },
+  { state: { isForked: true }, objects: [entriesName(21, 30, 2)] },
 ])("a leader changes nothing in a bucket that isn't its own: %j", async (given) => {
   const { node, round, store } = await start({
     ...given,

@@ -30,10 +30,7 @@ import {
   withChecksum,
 } from "../../../../../src/storage/bucket/objects.js";
 import { newWriterId, withMark } from "../../../../../src/storage/bucket/writers.js";
-import {
-  emptyCheckpoint,
-  formatVersionMax,
-} from "../../../../../src/storage/checkpoint/checkpoint.js";
+import { emptyCheckpoint } from "../../../../../src/storage/checkpoint/checkpoint.js";
 import type {
   BucketNotes,
   BucketState,
@@ -119,7 +116,6 @@ export interface Given {
   readonly settings?: DefaultRetention;
   /** The bucket also has the objects that the state names. */
   readonly objects?: readonly string[];
-  readonly format?: number;
 }
 
 /** The default log, as a list of its sealed segments. */
@@ -185,7 +181,6 @@ export async function startTerm(given: Given = {}) {
     logs,
     termAt,
     state: { clusterId: "c", bucket: table, logTable, cleaning },
-    formats: { applied: given.format ?? formatVersionMax },
     budget: { lane: () => lane },
     disk: { isLow: false },
     outvotedMembers: { checkSource: async (): Promise<void> => undefined },

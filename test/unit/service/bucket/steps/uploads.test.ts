@@ -275,13 +275,10 @@ test.each([
   },
 );
 
-test("a leader uploads no marker until the format lets it save its notes", async () => {
-  const { parts, replica, notes, store, types } = await startTerm({ format: 4 });
-  await new Markers(parts).step(false);
-  expect([store.counts.put, types()]).toEqual([0, []]);
-  replica.formats.applied = 5;
+test("an update that changes no note proposes no entry", async () => {
+  const { notes, types } = await startTerm({});
   await Promise.all([notes.replaced(7), notes.replaced(6)]);
-  expect([notes.isCommittedWriter, notes.now.replacedIndex, types()]).toEqual([true, 7, ["noted"]]);
+  expect([notes.now.replacedIndex, types()]).toEqual([7, ["noted"]]);
 });
 
 test.each([
@@ -366,6 +363,9 @@ test("a name has no writers if the leader may have forgotten the right one", asy
   const writers = Array.from({ length: 256 }, () => ({ id: writerIds.first, index: 40 }));
   writers[1] = { id: writerIds.second, index: 20 };
   const { notes } = await startTerm({ notes: { writers } });
-  expect([notes.now.writers?.length, notes.isCommittedWriter]).toEqual([256, true]);
+  expect([
+    notes.now.writers?.length,
+    notes.isOfThisTerm(notes.marked(entriesName(30, 60), 60)),
+  ]).toEqual([256, true]);
   expect(parentOf(notes.linked(entriesName(30, 60), 30)).writers).toEqual([]);
 });

@@ -1,10 +1,7 @@
 /** Schedules as the leader's service runs them, in virtual time. */
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 
 import type { PutScheduleRequest } from "../../../../../src/common/api/queues/schedules.js";
-import { present } from "../../../../../src/common/assert.js";
-import { TestCluster } from "../../../../../src/testing/index.js";
-import { insidesOf } from "../../../../../src/testing/insides.js";
 import { hourMs, named, start as startWorld } from "../world.js";
 
 const { log } = named;
@@ -144,20 +141,4 @@ test("a message that is too large is refused", async () => {
     code: "record-too-large",
   });
   expect((await list()).schedules).toEqual([]);
-});
-
-test("a table that 0.4.0 has restored takes no change until its format can be raised", async () => {
-  const given = { nodes: 3 };
-  insidesOf.set(given, () => (parts) => ({ ...parts, limits: { ...parts.limits, format: 4 } }));
-  const cluster = await TestCluster.start(given);
-  onTestFinished(async () => cluster.close());
-  const { replica } = present(cluster.leader()?.life, "a node leads").core;
-  const { self } = present(cluster.followers()[0]?.life, "a node follows");
-  replica.hearAddress({ ...self, format: 4 });
-  replica.state.schedules.needsRepair = true;
-  const declare = async () => cluster.client().schedule("poll", { everyMs: hourMs }, "tick");
-  await expect(declare()).rejects.toMatchObject({ code: "unsafe-change" });
-  replica.hearAddress(self);
-  await declare();
-  expect([replica.formats.applied, replica.state.schedules.needsRepair]).toEqual([11, false]);
 });

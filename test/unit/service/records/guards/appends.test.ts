@@ -147,16 +147,8 @@ describe.each(Object.entries({ plain, atomic }))("an append of the kind %s", (ki
     ["is erased", "proposed", ({ stored }) => stored.read.mockResolvedValue(holding(tombstone))],
     [
       "has only a copied tombstone",
-      "proposed",
-      ({ stored }) => stored.read.mockResolvedValue(holding(withoutErasures(tombstone))),
-    ],
-    [
-      "has records before such a copy",
       "key-changed",
-      ({ stored, index }) => {
-        stored.read.mockResolvedValue(holding(withoutErasures(tombstone)));
-        index.firstFrom = async () => 2;
-      },
+      ({ stored }) => stored.read.mockResolvedValue(holding(withoutErasures(tombstone))),
     ],
     ["isn't found in the log", "key-changed", ({ stored }) => stored.read.mockResolvedValue([])],
     [
@@ -214,16 +206,6 @@ describe.each(Object.entries({ plain, atomic }))("an append of the kind %s", (ki
     scene.ids.voidsAmong.mockResolvedValueOnce(voids);
     expect(await fateOf(scene, { ifUnchanged: [id("k"), id("x")], job })).toBe(fate);
     expect(scene.ids.isTaken).toHaveBeenCalledWith(3, { queue: "q" }, { queue: 1 });
-  });
-
-  test("with an id needs the format for it", async () => {
-    const scene = scriptedLeader();
-    const { formats } = scene.replica;
-    formats.applied = 5;
-    formats.ensure.mockImplementation(async (format) => {
-      if (format === 6) throw new ProglogError("unsafe-change", "Too old.");
-    });
-    expect(await fateOf(scene, { ifUnchanged: [id("x")] })).toBe("unsafe-change");
   });
 
   test("is refused if its job ends after the first check", async () => {
@@ -431,7 +413,6 @@ test.each([{}, { erases: true } as const])(
     const scene = scriptedLeader();
     watch(plain(scene, { records: tombstone, hasDetails: true, ...terms }));
     expect((await scene.answer())?.records.equals(tombstone)).toBe("erases" in terms);
-    expect(scene.replica.formats.require).toHaveBeenCalled();
   },
 );
 

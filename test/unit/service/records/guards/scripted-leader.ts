@@ -79,7 +79,6 @@ export function scriptedLeader() {
     pendingAppendBytes: 0,
     budget: new WorkBudget(clock),
     outvotedMembers: { check: vi.fn() },
-    formats: { applied: 6, ensure: vi.fn(), raise: vi.fn(), require: vi.fn() },
     logs: { has: (log: number): boolean => log === 1, at: () => stored, boundsOf: () => stored },
     keys: {
       find: () => index,
