@@ -48,7 +48,7 @@ services:
       AWS_SESSION_TOKEN:
       AWS_REGION:
       AWS_EC2_METADATA_DISABLED:
-    # Up to 0.8.0, each replica kept its node in /data. Such a node moves into a slot by itself.
+    # If a replica's anonymous volume /data holds a node, that node moves into a slot by itself.
     volumes: [/data, "slots:/slots"]
     deploy:
       replicas: 3

@@ -5,5 +5,8 @@ type: application
 # The version of the chart. appVersion is the version of the package, and the default image tag.
 version: 0.12.0
 appVersion: "0.12.0"
+annotations:
+  # The oldest release whose nodes can be in one cluster with those of appVersion.
+  proglog/rolling-upgrade-from: "0.12.0"
 kubeVersion: ">=1.27.0-0"
 keywords: [raft, commit-log, replicated-log]

@@ -1,7 +1,8 @@
 /**
- * Upgrades and drains on a real API server with its controllers: from the charts of earlier
- * releases, while pods are down, and after scaling by hand.
+ * Upgrades and drains on a real API server with its controllers: from the last release and
+ * from older ones, while pods are down, and after scaling by hand.
  */
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { beforeEach, describe, expect, test } from "vitest";
@@ -18,10 +19,9 @@ beforeEach((context) => {
   skipWithout(context, "kubernetes", whyNoKubernetes());
 });
 
-/** The chart as it was released. */
-function chartOf(version: string): string {
-  return join(import.meta.dirname, "releases", `${version}.tgz`);
-}
+const releases = join(import.meta.dirname, "releases");
+/** The chart of the last release, as it was released. */
+const lastChart = join(releases, "0.12.0.tgz");
 
 async function installed(
   values: Readonly<Record<string, unknown>> = {},
@@ -39,30 +39,64 @@ async function imagesOf({ namespace }: EmptyRelease): Promise<string[]> {
   return pods.flatMap(({ spec }) => spec.containers.map(({ image }) => image));
 }
 
+const set = `statefulset/${setName}`;
 const next = { "image.tag": "next" };
+const features = { "gateway.enabled": true, "networkPolicy.enabled": true, accessSecret: "a" };
 
-describe.each([
-  ["0.1.0", "proglog:0.1.0"],
-  ["0.2.0", "proglog:0.1.0"],
-  ["0.3.0", "proglog:0.3.0"],
-  ["0.4.0", "proglog:0.4.0"],
-  ["0.11.0", "proglog:0.11.0"],
-])("a release with the chart of %s", (version, image) => {
-  test("upgrades with its old values, keeps its volumes, and can go back", async () => {
-    const values = { "gateway.enabled": true, "networkPolicy.enabled": true, accessSecret: "a" };
-    const release = await installed(values, chartOf(version));
+test("the last release upgrades with its values, keeps its volumes, and can go back", async () => {
+  const release = await installed(features, lastChart);
+  const { namespace } = release;
+  const claims = await namespace.list("persistentvolumeclaims");
+  await namespace.upgrade(next);
+  await namespace.untilRolledOut();
+  expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));
+  expect(await namespace.list("persistentvolumeclaims")).toEqual(claims);
+  await namespace.run(["helm", "rollback", "log"]);
+  await namespace.untilRolledOut();
+  expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.12.0"));
+});
+
+describe("an older release", () => {
+  /** Installs a chart with the version and the values of the first one, which wrote no annotations. */
+  async function installedFirst(values: Readonly<Record<string, unknown>>): Promise<EmptyRelease> {
+    const release = await EmptyRelease.prepare();
+    const { namespace } = release;
+    await namespace.run(["tar", "-xzf", lastChart, "-C", namespace.directory]);
+    const chart = join(namespace.directory, "proglog");
+    copyFileSync(join(releases, "0.1.0-values.yaml"), join(chart, "values.yaml"));
+    const description = join(chart, "Chart.yaml");
+    writeFileSync(description, readFileSync(description, "utf8").replaceAll("0.12.0", "0.1.0"));
+    await namespace.install(values, chart);
+    await namespace.kubectl("annotate", set, "proglog/replicas-", "proglog/rollout-");
+    await namespace.untilRolledOut();
+    return release;
+  }
+
+  test("upgrades only while all nodes are stopped, and keeps its values and volumes", async () => {
+    const release = await installedFirst(features);
     const { namespace } = release;
     const claims = await namespace.list("persistentvolumeclaims");
-    await namespace.upgrade({ "monitoring.dashboard.enabled": true });
+    await expect(namespace.upgrade(next)).rejects.toThrow(/--replicas=0.* scale back to 3/);
+    await namespace.kubectl("scale", set, "--replicas=0");
     await namespace.untilRolledOut();
-    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.12.0"));
+    await namespace.upgrade({ ...next, "monitoring.dashboard.enabled": true });
+    await namespace.kubectl("scale", set, "--replicas=3");
+    await namespace.untilRolledOut();
+    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));
     expect(await namespace.list("persistentvolumeclaims")).toEqual(claims);
     expect(await namespace.list("networkpolicies")).toHaveLength(2);
     const { metadata } = await namespace.get(`configmaps/${setName}-dashboard`);
     expect(metadata.labels).toMatchObject({ grafana_dashboard: "1" });
-    await namespace.run(["helm", "rollback", "log"]);
+    await namespace.upgrade({ "image.tag": "later" });
     await namespace.untilRolledOut();
-    expect(await imagesOf(release)).toEqual(Array(3).fill(image));
+    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:later"));
+  });
+
+  test("isn't told to scale to 0 if that would delete its volumes", async () => {
+    const { namespace } = await installedFirst({ "persistence.retention.whenScaled": "Delete" });
+    const refusal = String(await namespace.upgrade(next).catch(String));
+    expect(refusal).toContain("would delete every volume");
+    expect(refusal).not.toContain("--replicas=0");
   });
 });
 
@@ -89,13 +123,6 @@ describe("while a pod is down", () => {
     expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));
   });
 
-  test("the upgrade from 0.2.0 is refused too", async () => {
-    const release = await installed({}, chartOf("0.2.0"));
-    await release.kubelet.lose(`${setName}-1`);
-    const upgrade = release.namespace.run(["helm", "upgrade", "log", chartDirectory]);
-    await expect(upgrade).rejects.toThrow(`aren't ready: ${setName}-1.`);
-  });
-
   test.each([
     { replicas: 3, down: [2] },
     { replicas: 3, down: [0, 1, 2] },
@@ -111,9 +138,9 @@ describe("while a pod is down", () => {
 
 describe("scaling", () => {
   test("by hand doesn't fail the next upgrades, and they keep the size", async () => {
-    const release = await installed({}, chartOf("0.2.0"));
+    const release = await installed({}, lastChart);
     const { namespace } = release;
-    await namespace.kubectl("scale", `statefulset/${setName}`, "--replicas=5");
+    await namespace.kubectl("scale", set, "--replicas=5");
     await namespace.untilRolledOut();
     await namespace.run(["helm", "upgrade", "log", chartDirectory]);
     await namespace.untilRolledOut();
@@ -124,7 +151,7 @@ describe("scaling", () => {
 
   test("to 0 by hand never lets the first pod form a cluster without asking the others", async () => {
     const { namespace } = await installed();
-    await namespace.kubectl("scale", `statefulset/${setName}`, "--replicas=0");
+    await namespace.kubectl("scale", set, "--replicas=0");
     await namespace.upgrade(next);
     expect((await namespace.statefulSet()).spec.replicas).toBe(0);
     const { data } = await namespace.get(`configmaps/${setName}-formation`);

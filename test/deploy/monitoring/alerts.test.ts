@@ -52,7 +52,8 @@ const atRest: Series = {
   proglog_raft_has_leader: everywhere("1+0"),
   proglog_raft_is_leader: ["1+0", "0+0", "0+0"],
   proglog_event_loop_busy_ratio: everywhere("0.5+0"),
-  proglog_idempotency_keys: everywhere("32768+0"),
+  proglog_idempotency_keys: everywhere("1048576+0"),
+  proglog_idempotency_keys_max: everywhere("1048576+0"),
   proglog_idempotency_key_oldest_seconds: everywhere("600+0"),
   'proglog_limit_used{limit="logs"}': everywhere("799+0"),
   'proglog_limit_max{limit="logs"}': everywhere("1000+0"),
@@ -202,16 +203,12 @@ const situations: Readonly<
     fires: { ProglogKeysForgotten: 1 },
   },
   "a million idempotency keys last for nine minutes": {
-    differs: {
-      proglog_idempotency_keys: everywhere("1048576+0"),
-      proglog_idempotency_keys_max: everywhere("1048576+0"),
-      proglog_idempotency_key_oldest_seconds: everywhere("540+0"),
-    },
+    differs: { proglog_idempotency_key_oldest_seconds: everywhere("540+0") },
     fires: { ProglogKeysForgotten: 1 },
   },
   "idempotency keys are young, but their table isn't full": {
     differs: {
-      proglog_idempotency_keys_max: everywhere("1048576+0"),
+      proglog_idempotency_keys: everywhere("32768+0"),
       proglog_idempotency_key_oldest_seconds: everywhere("30+0"),
     },
     fires: {},

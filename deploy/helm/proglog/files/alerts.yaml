@@ -182,11 +182,11 @@ groups:
           description: proglog status --explain names the largest users, and says how to remove them.
           runbook_url: docs/troubleshooting.md#a-limit-is-nearly-reached
       - alert: ProglogKeysForgotten
-        # No key is forgotten until the table is full. Releases before 0.8.0 don't report its size.
+        # No key is forgotten until the table is full.
         expr: |
           min by (namespace, job) (
             proglog_idempotency_key_oldest_seconds
-            and proglog_idempotency_keys >= (proglog_idempotency_keys_max or 0 * proglog_idempotency_keys + 32768)
+            and proglog_idempotency_keys >= proglog_idempotency_keys_max
           ) < 600
         for: 5m
         labels:

@@ -1,6 +1,6 @@
 {{/*
-Every value that is newer than release 0.1.0 may be missing, because `helm upgrade --reuse-values`
-doesn't add the defaults of a newer chart. The templates repeat the defaults of these values.
+`helm upgrade --reuse-values` never adds the defaults of a newer chart, so every value that the first
+chart didn't have may be missing. The templates repeat the defaults of these values.
 */}}
 
 {{/* Name of the chart, or nameOverride. A parent chart's alias may have capitals. */}}

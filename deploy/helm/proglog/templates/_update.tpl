@@ -11,12 +11,7 @@ its size. Otherwise the upgrade would delete members or, with Helm 4, fail on a 
 {{- $name := include "proglog.fullname" . -}}
 {{- $replicas := int .Values.replicas -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
-{{- $before := dig "metadata" "annotations" "proglog/replicas" "" . -}}
-{{- if not $before -}}
-{{- /* Charts before 0.3.0 have the number only here. */ -}}
-{{- $formation := lookup "v1" "ConfigMap" $.Release.Namespace (printf "%s-formation" $name) -}}
-{{- $before = (dig "data" "settings.json" "{}" $formation | fromJson).replicas -}}
-{{- end -}}
+{{- $before := dig "metadata" "annotations" "proglog/replicas" $replicas . -}}
 {{- if eq (int $before) $replicas }}{{ $replicas = int .spec.replicas }}{{ end -}}
 {{- end -}}
 {{- $replicas -}}
@@ -33,6 +28,26 @@ its size. Otherwise the upgrade would delete members or, with Helm 4, fail on a 
 {{- if not (dig "metadata" "deletionTimestamp" "" $pod) -}}
 {{- range dig "status" "conditions" list $pod -}}
 {{- if and (eq .type "Ready") (eq .status "True") }}true{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
+Fails if the running nodes are too old to be in one cluster with the new ones. The first new pod
+would never become ready, so a rolling update would hang.
+*/}}
+{{- define "proglog.checkVersion" -}}
+{{- $name := include "proglog.fullname" . -}}
+{{- $oldest := index .Chart.Annotations "proglog/rolling-upgrade-from" -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- $running := dig "metadata" "labels" "app.kubernetes.io/version" "" . | regexFind `^\d+\.\d+\.\d+` -}}
+{{- if and .spec.replicas $running (semverCompare (printf "<%s-0" $oldest) $running) -}}
+{{- $set := printf "statefulset/%s --namespace %s" $name $.Release.Namespace -}}
+{{- $steps := printf "Stop all nodes (kubectl scale %s --replicas=0), wait until their pods are gone, upgrade, and scale back to %d" $set (int .spec.replicas) -}}
+{{- if eq (dig "spec" "persistentVolumeClaimRetentionPolicy" "whenScaled" "" .) "Delete" -}}
+{{- $steps = "All nodes must stop first, but scaling to 0 would delete every volume, because persistence.retention.whenScaled is Delete. Set it to Retain with the installed chart, and try again" -}}
+{{- end -}}
+{{- fail (printf "a rolling upgrade needs %s or later, but the installed chart has %s. %s (docs/reference/releases.md)" $oldest $running $steps) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -1,6 +1,7 @@
 {{- $pod := include "proglog.nodePod" . }}
 {{- $strategy := default "RollingUpdate" .Values.updateStrategy }}
 {{- $rollout := ternary (fromYaml $pod | toJson | sha256sum) "" (eq $strategy "RollingUpdate") }}
+{{- include "proglog.checkVersion" . }}
 {{- include "proglog.checkQuorum" (list . $rollout) }}
 apiVersion: apps/v1
 kind: StatefulSet
