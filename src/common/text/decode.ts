@@ -1,6 +1,6 @@
 /**
- * Turns the bytes that a user saved into text. They are UTF-8, unless a byte-order mark says UTF-16,
- * which is what `>` writes in Windows PowerShell.
+ * Turns the bytes that a user saved into text. They are UTF-8, unless a byte-order mark says
+ * UTF-16, which is what `>` writes in Windows PowerShell.
  *
  * Invariants: no byte is ever replaced. An error never quotes the content.
  */
