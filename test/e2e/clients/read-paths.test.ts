@@ -51,7 +51,6 @@ const overHttp = (url: string, send = fetch) =>
 
 const paths: Record<string, () => Client | Promise<Client>> = {
   "HttpClient through a gateway": () => overHttp(gateway.httpUrl),
-  "HttpClient through a gateway whose endOffset lags": () => overHttp(gateway.httpUrl, lagging),
   "HttpClient at the leader": () => overHttp(leader.httpUrl),
   "HttpClient at a follower": () => overHttp(follower.httpUrl),
   "HttpClient behind a proxy": async () => overHttp(`http://${await proxyTo("httpAddr")}`),
@@ -186,15 +185,6 @@ function lineOf(record: Seen | undefined): string {
   const text = record?.text() ?? "";
   const value = text.length > 100 ? createHash("sha1").update(text).digest("hex") : text;
   return [record?.offset, record?.key, value].join(" ");
-}
-
-/** Up to 0.9.0, a gateway that hadn't heard of later records reported a page's end as the log's. */
-async function lagging(...request: Parameters<typeof fetch>): Promise<Response> {
-  const response = await fetch(...request);
-  if (!response.headers.get("content-type")?.startsWith("application/json")) return response;
-  const body = (await response.json()) as { next?: number; endOffset?: number };
-  if (body.endOffset !== undefined) body.endOffset = body.next ?? body.endOffset;
-  return Response.json(body, response);
 }
 
 /** Starts a balancer that gives each connection to the next node. @returns Its address. */

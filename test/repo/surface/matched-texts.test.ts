@@ -11,16 +11,6 @@ import { read } from "../tidy/tree.js";
 /** Each row has who depends on the texts, the file in src/ that writes them, and their source. */
 const matchedTexts: [reader: string, file: string, sources: string[]][] = [
   [
-    'proglog produce reads "is malformed" as a refusal of the details of a record',
-    "common/record.ts",
-    ["of the batch is malformed"],
-  ],
-  [
-    'gRPC callers read "state must be dead or" as an unknown state of jobs',
-    "wire/queues/queues.ts",
-    ['`${field} must be ${words.join(" or ")}', '"state", "dead", '],
-  ],
-  [
     'clients replace "offset N" in write-concern-timeout for each call of a batch',
     "service/records/write-concern.ts",
     ["committed at offset ${"],

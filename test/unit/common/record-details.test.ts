@@ -1,4 +1,4 @@
-/** The attributes of disk format 3, in every form in which a reader can get a record. */
+/** A record's details, in every form in which a reader can get a record. */
 import { expect, test } from "vitest";
 
 import { recordOf } from "../../../src/client/fetch/record.js";
@@ -116,7 +116,7 @@ test("JSON, HttpClient's records and the headers of raw bytes keep the details",
   });
 });
 
-test("older readers get what the old encoding can hold, and other records unchanged", () => {
+test("readers that omit `format` get what the old encoding can hold, and other records unchanged", () => {
   const ordinary = stored(1, "0001 ff 61");
   const plain = batchOf(ordinary);
   expect([...olderBatches(plain)][0]).toBe(plain);

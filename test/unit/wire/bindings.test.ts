@@ -1,11 +1,13 @@
-/** How operations travel. Changes of members use the methods and messages of release 0.1.0. */
+/** How operations travel. The previous release must understand every message. */
 import { expect, test } from "vitest";
 
+import { ownApiVersion } from "../../../src/common/api/api-version.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
 import { ProduceBatchRequest } from "../../../src/gen/log/v1/log.js";
 import { bindings } from "../../../src/wire/bindings.js";
 import type { Binding } from "../../../src/wire/bindings.js";
 import { decodeBatchRequest, encodeBatchRequest } from "../../../src/wire/log-codec.js";
+import { selectionToWire } from "../../../src/wire/queues/queues.js";
 
 const id = "n4";
 
@@ -48,4 +50,21 @@ test.each([[undefined], [[]], [["a"]]])("a worker's leases %j arrive as they are
   const take = { log: "a", name: "b", worker: "c", max: 0, holding, turn: "" };
   const { encodeRequest, decodeRequest } = bindings.takeJobs;
   expect(decodeRequest(encodeRequest(take))(false)).toEqual(take);
+});
+
+test.each([
+  [ownApiVersion + 1, ownApiVersion],
+  [ownApiVersion - 1, ownApiVersion - 1],
+  [undefined, undefined],
+])("a hop that hears the level %s passes on %s", (level, passed) => {
+  const { encodeAnswer, decodeAnswer } = bindings.takeTicket;
+  expect(decodeAnswer(encodeAnswer({ ticket: "1", level }))().level).toBe(passed);
+});
+
+test.each([
+  [{ state: "dead", error: "x" }, "dead-with-error"],
+  [{ state: "dead", keyPrefix: "a/" }, "dead-with-prefix"],
+  [{ state: "any", keyPrefix: "a/" }, "any-with-prefix"],
+] as const)("the selection %j has the state %s on the wire", (selection, state) => {
+  expect(selectionToWire({ log: "jobs", name: "q", ...selection }).selection?.state).toBe(state);
 });

@@ -5,7 +5,7 @@ import type { Client } from "../../../../src/client/client.js";
 import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
 import { partsOf } from "../../../../src/client/core/log-base.js";
 import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
-import { olderServerError } from "../../../../src/common/api/older-servers.js";
+import { refusal } from "../grpc/fake-cluster.js";
 import { watch } from "../grpc/manual-nodes.js";
 import { endsOf, range, simulated } from "../pipelines/fixture.js";
 import { scripted } from "./scripted.js";
@@ -25,8 +25,8 @@ test.each<[string, Step]>([
   for (const name of range(5)) await admin.createLog(name, { keys: true });
   await admin.produceBatch(range(100));
   const client = cluster.client({ deliveryTimeoutMs: 450 });
-  // As with an older server, each call takes a commit. The client finds that out on the way.
-  partsOf(client).calls.sendShared = async () => Promise.reject(olderServerError(undefined));
+  // As behind a proxy that blocks atomic appends, each call takes a commit.
+  partsOf(client).calls.sendShared = async () => Promise.reject(refusal("not-found"));
   const calls = [];
   const startMs = cluster.nowMs;
   for await (const after of client.consume({ cursor: "c" })) {

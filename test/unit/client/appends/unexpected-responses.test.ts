@@ -1,7 +1,4 @@
-/**
- * Appends report their true outcome after unexpected responses, such as those of proxies and older
- * servers.
- */
+/** Appends report their true outcome after unexpected responses, such as those of proxies. */
 import { expect, test, vi } from "vitest";
 
 import { restoreMsMin } from "../../../../src/client/core/consumers/bookmark.js";
@@ -12,15 +9,6 @@ import { refusal } from "../grpc/fake-cluster.js";
 import { ManualNodes, watch } from "../grpc/manual-nodes.js";
 import { range, simulated } from "../pipelines/fixture.js";
 import { all } from "../queues/cluster.js";
-
-test("HTTP: a server without atomic appends is called too old", async () => {
-  const { client, next } = manualHttp();
-  const call = watch(client.produceAtomic([{ log: client, records: ["x"] }]));
-  const asked = await next();
-  expect(asked.line).toBe("a POST /appends");
-  await asked.refuse("not-found");
-  expect(call.end).toEqual(refusedWith("unsafe-change", "older release"));
-});
 
 test.each([
   [404, "not_applied"],

@@ -177,14 +177,8 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     const queue = client.log(log).queue("q");
     queue.work(() => undefined);
     await queue.job((await queue.add("x")).offset, { waitMs: 60_000 });
-    const older = open("bound").client;
-    intercept(older, async (name, send) => {
-      const answer = await send();
-      if (name !== "listLogs") return answer;
-      return JSON.parse(JSON.stringify(answer).replace(/,"eventsOf":\d+/g, "")) as unknown;
-    });
     const move = { [log]: sendingTo(null), [next]: sendingTo(events) };
-    await expect(older.apply({ logs: move }, { dryRun: true })).rejects.toThrow("already stores");
+    await expect(client.apply({ logs: move }, { dryRun: true })).rejects.toThrow("already stores");
     await apply(sendingTo(null));
     for (const logs of [
       move,

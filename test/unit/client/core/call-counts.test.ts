@@ -113,19 +113,13 @@ test("that call tells the worker of a lease that had ended", async () => {
 
 const lost = async () => Promise.reject(new ProglogError("outcome-unknown", "Lost."));
 
-test.each<[string, Detour, number]>([
-  ["an older node ignores that", async (one, send) => send({ ...one, done: undefined }), 1],
-  [
-    "an older gateway refuses that",
-    async () => Promise.reject(new ProglogError("invalid-request", "No.")),
-    1,
-  ],
-  ["the request is lost", lost, 2],
-  ["the answer is lost", async (one, send) => send(one).then(lost), 2],
-])("each job runs once if %s", async (_, detour, tries) => {
+test.each<[string, Detour]>([
+  ["the request is lost", lost],
+  ["the answer is lost", async (one, send) => send(one).then(lost)],
+])("each job runs once if %s", async (_, detour) => {
   const spy = vi.fn(detour);
   expect(await runJobs(spy)).toHaveProperty("settleJobs");
-  expect(Math.min(2, spy.mock.calls.length)).toBe(tries);
+  expect(spy.mock.calls.length).toBeGreaterThan(1);
 });
 
 test.each([true, false])(

@@ -117,24 +117,29 @@ test("a vote is repeated until it is clear, and not after that", async () => {
 test.each([
   { type: "basic", named: "real" },
   { type: "cors", named: null },
-])("older HTTP servers vote, and the loser gets no write ($type)", async ({ type, named }) => {
-  const writes: unknown[] = [];
-  const client = new HttpClient({
-    servers: ["http://a.test", "http://b.test", "http://c.test"],
-    fetch: async (input, init) => {
-      const { url, method, headers } = new Request(input, init);
-      const { host } = new URL(url);
-      if (method === "POST") writes.push([host, headers.get("x-proglog-cluster-id")]);
-      // The loser answers after the vote is decided.
-      if (host === "a.test") await new Promise(setImmediate);
-      const checks = [{ name: "cluster", ok: true, detail: host === "a.test" ? "empty" : "real" }];
-      return Object.defineProperty(Response.json({ checks, offset: 0 }), "type", { value: type });
-    },
-  });
-  await client.produce("x");
-  void client.close();
-  expect(writes).toEqual([["b.test", named]]);
-});
+])(
+  "servers whose proxy hides the id's header vote, and the loser gets no write ($type)",
+  async ({ type, named }) => {
+    const writes: unknown[] = [];
+    const client = new HttpClient({
+      servers: ["http://a.test", "http://b.test", "http://c.test"],
+      fetch: async (input, init) => {
+        const { url, method, headers } = new Request(input, init);
+        const { host } = new URL(url);
+        if (method === "POST") writes.push([host, headers.get("x-proglog-cluster-id")]);
+        // The loser answers after the vote is decided.
+        if (host === "a.test") await new Promise(setImmediate);
+        const checks = [
+          { name: "cluster", ok: true, detail: host === "a.test" ? "empty" : "real" },
+        ];
+        return Object.defineProperty(Response.json({ checks, offset: 0 }), "type", { value: type });
+      },
+    });
+    await client.produce("x");
+    void client.close();
+    expect(writes).toEqual([["b.test", named]]);
+  },
+);
 
 /** An HTTP client of three servers, of which the first ones hang. */
 function withHung(count: number) {

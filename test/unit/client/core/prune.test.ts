@@ -212,33 +212,16 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     expect(warnings.at(-1)).toContain("dryRun is undefined");
   });
 
-  test("prunes the queues of a server that has no schedules yet", async () => {
-    const { client, apply, warnings } = open("older");
+  test("needs the permission to list schedules only with prune", async () => {
+    const { client, apply } = open("denied");
     await apply({ queues: { q: {} } });
-    let code: "unsafe-change" | "permission-denied" = "permission-denied";
+    const code = "permission-denied";
     intercept(client, async (name, send) => {
       if (name === "listSchedules") throw new ProglogError(code, "No.", { retryable: false });
       return send();
     });
     expect(await apply({ schedules: {} })).toEqual([]);
     await expect(apply({}, prune)).rejects.toMatchObject({ code });
-    code = "unsafe-change";
-    await expect(apply(both, prune)).rejects.toMatchObject({ code });
-    expect(await apply({}, prune)).toHaveLength(1);
-    expect(warnings).toEqual([expect.stringContaining("too old to list schedules")]);
-  });
-
-  test("doesn't reset the settings that an older server lacks", async () => {
-    const { client, apply } = open("lacking");
-    await apply({ queues: { q: {}, r: {} } });
-    intercept(client, async (name, send) => {
-      const answer = await send();
-      if (name === "listQueues")
-        for (const queue of (answer as { queues: object[] }).queues)
-          Object.assign(queue, { priorities: undefined });
-      return answer;
-    });
-    expect((await apply({ queues: { q: {} } }, prune)).map(({ fields }) => fields)).toEqual([{}]);
   });
 
   test("warns once for each log without prune", async () => {

@@ -1,9 +1,9 @@
-/** Searches with both clients: on a simulated cluster, and at nodes that ignore the text. */
+/** Searches with both clients, on a simulated cluster. */
 import { expect, onTestFinished, test } from "vitest";
 
 import { Client } from "../../../../src/client/client.js";
 import { TestCluster } from "../../../../src/testing/index.js";
-import { FakeCluster, failureOf } from "../grpc/fake-cluster.js";
+import { failureOf } from "../grpc/fake-cluster.js";
 
 async function offsets(loop: AsyncIterable<{ readonly offset: number }>): Promise<number[]> {
   const found: number[] = [];
@@ -36,21 +36,6 @@ test.each([false, true])("a search finds texts and keys (index: %s)", async (key
     expect((await next).value).toMatchObject({ offset: 5 });
     await following.return();
   });
-});
-
-test("the answer of nodes that ignore a search is never taken for its result", async () => {
-  const cluster = await FakeCluster.start(2);
-  const client = new Client({ servers: cluster.addresses });
-  onTestFinished(async () => client.close());
-  await client.produce("other", { key: "b" });
-  await client.produce("wanted", { key: "a" });
-  const refused = { code: "unsafe-change" };
-  expect(await failureOf(offsets(client.consume({ contains: "wanted" })))).toMatchObject(refused);
-  expect([cluster.node(0).written, cluster.node(1).written]).not.toContain(0);
-  // With an index, they find a key as well as a newer node does.
-  expect(await offsets(client.consume({ key: "a", scan: true }))).toEqual([1]);
-  cluster.keys = undefined;
-  expect(await failureOf(offsets(client.consume({ key: "a", scan: true })))).toMatchObject(refused);
 });
 
 test.each([{ contains: 7 }, { contains: "ü".repeat(126) }, { scan: "yes" }, { onProgress: 1 }])(

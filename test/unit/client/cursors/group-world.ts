@@ -5,7 +5,6 @@ import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-re
 import type { BatchesOptions, LogSettings, ProglogError } from "../../../../src/index.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 import type { TestClient } from "../../../../src/testing/index.js";
-import { insidesOf } from "../../../../src/testing/insides.js";
 
 export interface Member {
   readonly client: TestClient;
@@ -24,14 +23,8 @@ interface MemberOptions extends BatchesOptions {
   readonly finish?: (batch: CursorRecord[]) => Promise<unknown> | undefined;
 }
 
-/** @param format If given, the cluster has this disk format, and a follower knows no later one. */
-export async function groupWorld(settings: LogSettings = {}, nodes = 1, format?: number) {
-  const given = { nodes, seed: 1 };
-  if (format !== undefined)
-    insidesOf.set(given, () => (parts) => ({ ...parts, limits: { ...parts.limits, format } }));
-  const cluster = await TestCluster.start(given);
-  const older = format === undefined ? undefined : cluster.followers()[0]?.life?.self;
-  if (older) cluster.leader()?.life?.core.replica.hearAddress({ ...older, format });
+export async function groupWorld(settings: LogSettings = {}, nodes = 1) {
+  const cluster = await TestCluster.start({ nodes, seed: 1 });
   const members: Member[] = [];
   onTestFinished(async () => cluster.close());
   const admin = cluster.client();

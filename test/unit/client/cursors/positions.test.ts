@@ -78,20 +78,6 @@ test.each(kinds)("a cursor stays at the oldest record until its first commit: %j
   expect(member.got[0]?.offset).toBeOneOf([oldest, await start()]);
 });
 
-test("in an older format, a new consumer still starts at the oldest record", async () => {
-  const { cluster, produce, join, cursor } = await groupWorld({ retentionMs: 1000 }, 3, 10);
-  await produce(10);
-  await cluster.advance(20_000);
-  await produce(1);
-  const member: Member = join({
-    ...plain,
-    finish: async (batch) => member.client.produce("x", { after: batch[0] }),
-  });
-  await cluster.advance(200);
-  expect([member.got.map(({ offset }) => offset), member.refusals]).toEqual([[10], []]);
-  expect(await cursor()).toMatchObject({ offset: 11 });
-});
-
 test.each(kinds)("onTrimmed lets an overtaken consumer continue: %j", async (kind) => {
   const { cluster, log, join, traffic, start, cursor } = await expiring();
   await traffic(1);

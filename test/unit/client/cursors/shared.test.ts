@@ -261,19 +261,6 @@ test("explain names a consumer that hangs, but not one on a quiet log", async ()
   expect(details).toEqual([expect.stringContaining('the consumer "hangs" of positions/trips.')]);
 });
 
-test("shared consumers are refused until every member is upgraded", async () => {
-  const { cluster, join, sizes } = await groupWorld({}, 3, 10);
-  const { self } = present(cluster.followers()[0]?.life, "a node follows");
-  const { replica } = present(cluster.leader()?.life, "a node leads").core;
-  const early = join();
-  await cluster.advance(100);
-  expect([early.failure?.code, replica.formats.applied]).toEqual(["unsafe-change", 10]);
-  replica.hearAddress(self);
-  join();
-  await cluster.advance(500);
-  expect([await sizes(), replica.formats.applied]).toEqual([[256], 11]);
-});
-
 test.each([
   [{ follow: false }, "needs the option cursor, and follow"],
   [{ exclusive: true }, 'combined with "exclusive"'],

@@ -269,30 +269,6 @@ test("an append that may have been applied and forgotten is never sent again", a
   expect(requests).toHaveLength(4);
 });
 
-test("a server of release 0.2.0 gets requests without the newer fields, for some seconds", async () => {
-  const { client, clock, next } = manualHttp();
-  const call = watch(client.produce(json("42")));
-  const first = await next();
-  await first.refuse("invalid-request", { field: "since" });
-  const second = await next();
-  const { since: _since, json: _json, ...older } = first.body;
-  expect(second.body).toEqual(older);
-  await second.accept();
-  expect(call.value).toMatchObject({ offset: 0 });
-  watch(client.log("orders").cursors());
-  await (await next()).findLog(4);
-  const listing = await next();
-  expect(listing.query).toEqual({});
-  await listing.answer({ cursors: [] });
-  await clock.advance(10_000);
-  const cursors = watch(client.log("orders").cursors());
-  const newer = await next();
-  expect(newer.query).toEqual({ logId: "4" });
-  await newer.refuse("invalid-request", { field: "logId" });
-  await (await next()).answer({ cursors: [] });
-  expect(cursors.value).toEqual([]);
-});
-
 test("a deletion names the log or the cursor that it has found", async () => {
   const { client, next } = manualHttp();
   watch(client.deleteLog("orders"));

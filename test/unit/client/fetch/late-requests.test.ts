@@ -187,31 +187,6 @@ test.each(["", "1", "undefined"])("the ticket %j is refused", async (ticket) => 
   expect((await fetch(url, { method: "PUT" })).status).toBe(412);
 });
 
-test.each(["not-found", "unsafe-change"] as const)(
-  "a change goes without a ticket if the request for one fails with %s",
-  async (code) => {
-    const { client, next } = manualHttp({}, { givesTickets: false });
-    const call = watch(client.createLog("orders"));
-    await (await next()).refuse(code, { retryable: false });
-    const put = await next();
-    await put.answer({ id: 1 });
-    expect([put.query, call.value]).toEqual([{}, { id: 1 }]);
-  },
-);
-
-test.each(["invalid-request", "unsafe-change"] as const)(
-  "a change is sent again without its ticket if a server refuses that with %s",
-  async (code) => {
-    const { client, next } = manualHttp();
-    const call = watch(client.createLog("orders"));
-    const first = await next();
-    await first.refuse(code, { field: "ticket", retryable: false });
-    const second = await next();
-    await second.answer({ id: 1 });
-    expect([first.query, second.query, call.value]).toEqual([{ ticket: "1" }, {}, { id: 1 }]);
-  },
-);
-
 test.each([200, 403, 404])(
   "a change goes without a ticket if a proxy answers that path with a page and %d",
   async (status) => {

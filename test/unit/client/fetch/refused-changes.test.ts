@@ -11,7 +11,7 @@ test("a change waits until a new leader has heard from all members", async () =>
   expect(call.value).toMatchObject({ id: 1 });
 });
 
-test("a change fails at once if a member is too old for it", async () => {
+test("a change fails at once if a retry wouldn't make it safe", async () => {
   const { client, next } = manualHttp();
   const call = watch(client.createLog("orders"));
   await (await next()).refuse("unsafe-change", { retryable: false });

@@ -1,4 +1,4 @@
-/** What a client does if a proxy refuses a method that is only a shortcut. */
+/** What a client does if a proxy refuses a method. */
 import { Metadata } from "@grpc/grpc-js";
 import { expect, test, vi } from "vitest";
 
@@ -63,4 +63,17 @@ test.each([
     expect(await sending).toEqual(end);
   }
   expect(asked).toEqual(["produceAtomics", ...Array<string>(count).fill("produceAtomic")]);
+});
+
+test.each([
+  [403, "permission-denied"],
+  [404, "not-found"],
+])("a write whose method gets a page with %i isn't applied", (status, code) => {
+  const page = Object.assign(new Error(), statusOfPage(status), { metadata: new Metadata() });
+  expect(fromServiceError(page, "write")).toMatchObject({
+    code,
+    outcome: "not_applied",
+    retryable: false,
+    message: `A proxy has answered with the HTTP status ${status}`,
+  });
 });

@@ -5,7 +5,7 @@
  * The log detects duplicates with the real code (src/state-machine/producers.ts), so its content
  * shows whether each record was appended once.
  */
-import { Metadata, Server, ServerCredentials, status } from "@grpc/grpc-js";
+import { Metadata, Server, ServerCredentials } from "@grpc/grpc-js";
 import type {
   sendUnaryData,
   ServerDuplexStream,
@@ -87,8 +87,6 @@ export class FakeNode {
   /** The node lacks records from this offset on, as if it were cut off from the others. */
   sees = Infinity;
   reads = 0;
-  /** How many times it has described a log. */
-  logsShown = 0;
   /** Number of batches written to readers. */
   written = 0;
   readonly #calls = new Set<ProduceCall | ConsumeCall>();
@@ -159,11 +157,6 @@ export class FakeNode {
     answer: sendUnaryData<GetLogResponse>,
   ): void {
     const { keys, startOffset, endOffset } = this.cluster;
-    this.logsShown += 1;
-    if (keys === undefined) {
-      answer({ code: status.UNIMPLEMENTED, details: "The server does not implement this method" });
-      return;
-    }
     const places = { startOffset, endOffset, bytes: 0, retentionBytes: 0, retentionMs: 0 };
     answer(null, { log: logToWire({ name, id: 0, ...places, ...(keys ? { keys } : {}) }) });
   }
@@ -178,7 +171,9 @@ export class FakeNode {
       answer(statusFrom(this.readError));
       return;
     }
-    const offset = Number(call.request.offset);
+    const { sinceMs = Infinity } = call.request;
+    const first = this.cluster.batches.find((batch) => batch.timestampMs >= sinceMs);
+    const offset = first?.offset ?? Number(call.request.offset);
     const endOffset = Math.min(this.sees, this.cluster.endOffset);
     const record = offset < endOffset ? this.cluster.at(offset) : undefined;
     if (record === undefined && !this.canConfirm) {
@@ -204,8 +199,11 @@ export class FakeNode {
     }
     const { startOffset } = cluster;
     const { key, keyPrefix = "" } = call.request;
-    // A node of release 0.1.0 ignores these fields.
-    const isFiltered = cluster.keys === true && (key ?? call.request.keyPrefix) !== undefined;
+    const isFiltered = (key ?? call.request.keyPrefix) !== undefined;
+    if (isFiltered && !cluster.keys) {
+      call.emit("error", statusFrom(refusal("keys-not-kept")));
+      return;
+    }
     const match = key === undefined ? { keyPrefix } : { key };
     let next = Number(call.request.offset);
     if (next < startOffset) {
@@ -298,8 +296,8 @@ export class FakeCluster {
   leader = "";
   endOffset = 0;
   startOffset = 0;
-  /** Whether the log keeps an index by key. Undefined: the nodes have release 0.1.0. */
-  keys: boolean | undefined = true;
+  /** Whether the log keeps an index by key. */
+  keys = true;
   /** Largest record that the nodes accept, in bytes. */
   recordBytesMax = 1024 * 1024;
   readonly #producers = new Producers([], systemClock);
@@ -422,9 +420,9 @@ export class FakeCluster {
     if (expectedOffset !== undefined && Number(expectedOffset) !== actualOffset) {
       return refuse(refusal("expected-offset-mismatch", { fields: { actualOffset } }));
     }
-    for (const { key, lastOffset } of this.keys === true
-      ? (request.ifUnchanged?.conditions ?? [])
-      : []) {
+    const conditions = request.ifUnchanged?.conditions ?? [];
+    if (conditions.length > 0 && !this.keys) return refuse(refusal("keys-not-kept"));
+    for (const { key, lastOffset } of conditions) {
       const newest = this.records().findLast((record) => record.key === key)?.offset;
       if (newest === (lastOffset === undefined ? undefined : Number(lastOffset))) continue;
       return refuse(refusal("key-changed", { fields: { key, lastOffset: newest ?? null } }));

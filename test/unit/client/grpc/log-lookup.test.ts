@@ -355,14 +355,3 @@ test.each(["deleteLog", "createLog"] as const)(
     expect(client.log("orders")).not.toBe(log);
   },
 );
-
-test("an id from an older node, which doesn't confirm its answer, is checked before its use", async () => {
-  const { nodes, client } = start(2);
-  const { calls } = nodes;
-  const staleIds = [1];
-  nodes.calls = (address) => ({
-    ...calls(address),
-    findLog: async () => Promise.resolve({ id: staleIds.pop() ?? 2 } as LogDescription),
-  });
-  expect(await client.log("orders").endOffset()).toBe(0);
-});

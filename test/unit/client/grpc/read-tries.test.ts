@@ -181,20 +181,19 @@ describe("a loop", () => {
   });
 });
 
-test("a search by time counts trimmed records as old, and fails with any other error", async () => {
+test("a search by time starts at the record that the node finds, or fails with its error", async () => {
   const nodes = new ManualNodes();
-  let error = refusal("offset-trimmed");
+  const error = refusal("permission-denied");
   nodes.calls = () => ({
-    read: async ({ offset }) => {
-      if (offset >= 100) throw refusal("offset-out-of-range", { fields: { endOffset: 100 } });
-      if (offset < 70) throw error;
-      return Promise.resolve({ offset, timestampMs: offset, value: Buffer.alloc(0) });
+    read: async ({ sinceMs = Infinity }) => {
+      if (sinceMs >= 100) throw refusal("offset-out-of-range", { fields: { endOffset: 100 } });
+      if (sinceMs < 70) throw error;
+      return Promise.resolve({ offset: sinceMs, timestampMs: sinceMs, value: Buffer.alloc(0) });
     },
   });
   await loopOn(nodes, { from: new Date(80) });
   expect(nodes.reads.request.offset).toBe(80);
-  error = refusal("permission-denied");
-  const { loop } = await loopOn(nodes, { from: new Date(80) });
+  const { loop } = await loopOn(nodes, { from: new Date(60) });
   const message = `${error.message} Context: log "default".`;
   expect(loop.end).toMatchObject({ code: error.code, message, fields: { log: "default" } });
 });

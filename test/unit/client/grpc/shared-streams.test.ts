@@ -216,18 +216,11 @@ test("a producer whose appends were answered can leave without ending the sharin
   expect(calls).toHaveLength(1);
 });
 
-test("batches for the default log leave at once and alone, as release 0.1.0 needs them", () => {
+test("batches for the default log share a message too", async () => {
   const { calls, open } = streams();
   for (const { call } of [open(), open()]) call.write({ ...batch(), log: undefined });
-  expect(calls[0]?.messages).toMatchObject([{ count: 1 }, { count: 1 }]);
-});
-
-test("a batch that leaves at once doesn't overtake those that wait for the end of the turn", () => {
-  const { calls, open } = streams();
-  const [{ call }] = [open(), open()];
-  call.write({ ...batch("a"), log: undefined, ifUnchanged: [] });
-  call.write({ ...batch("b"), log: undefined });
-  expect(calls[0]?.batches.map(({ records }) => String(records))).toEqual(["a", "b"]);
+  await turns();
+  expect(calls[0]?.messages).toMatchObject([{ together: [{ count: 1 }, { count: 1 }] }]);
 });
 
 test("a producer ends only its own waits for copies, by a withdrawal or by leaving", async () => {

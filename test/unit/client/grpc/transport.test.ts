@@ -93,11 +93,11 @@ test("the creation of a log is repeated while a member is only silent", async ()
   expect([call.end, tries.length]).toMatchObject([{ code: "too-many-logs" }, 2]);
 });
 
-test("a call of the cluster ignores options that it doesn't know, as releases did", async () => {
-  const { client } = failingWith(refusal("unknown-member"));
+test("a call of the cluster refuses options that it doesn't know", async () => {
+  const { tries, client } = failingWith(refusal("unknown-member"));
   const call = watch(client.cluster.removeMember("m", { consistency: "local" } as object));
   await turns();
-  expect(call.end).toMatchObject({ code: "unknown-member" });
+  expect([call.end, tries]).toMatchObject([{ code: "invalid-request" }, []]);
 });
 
 test("a change goes at once to the leader that a refusal names, although no list names it yet", async () => {

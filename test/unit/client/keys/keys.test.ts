@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from "vitest";
 
 import { Client } from "../../../../src/client/client.js";
+import { TestCluster } from "../../../../src/testing/index.js";
 import { FakeCluster, failureOf, refusal, until } from "../grpc/fake-cluster.js";
 
 async function start(count = 1): Promise<{ cluster: FakeCluster; client: Client }> {
@@ -22,14 +23,13 @@ async function offsets(loop: AsyncIterable<{ readonly offset: number }>): Promis
 }
 
 test("a loop yields only the records with a key or a prefix", async () => {
-  const { cluster, client } = await start();
+  const { client } = await start();
   await fill(client, "order-7", "customer", "order-8", "order-7", "__proto__");
   expect(await offsets(client.consume({ key: "order-7" }))).toEqual([0, 3]);
   expect(await offsets(client.consume({ key: "order-7", from: 1 }))).toEqual([3]);
   expect(await offsets(client.consume({ keyPrefix: "order-" }))).toEqual([0, 2, 3]);
   expect(await offsets(client.consume({ key: "__proto__" }))).toEqual([4]);
   expect(await offsets(client.consume({ key: "none" }))).toEqual([]);
-  expect(cluster.node(0).logsShown).toBe(1);
   const both = client.consume({ key: "a", keyPrefix: "a" });
   expect(await failureOf(both.next())).toMatchObject({ code: "invalid-request" });
 });
@@ -51,24 +51,23 @@ test("a loop that follows a key continues at another node after the last progres
   await loop.return();
 });
 
-test("nodes that don't know keys never get a filtered read or a condition", async () => {
-  const { cluster, client } = await start();
+test("a default log without an index refuses keyed reads and conditions", async () => {
+  const cluster = await TestCluster.start();
+  onTestFinished(async () => cluster.close());
+  const client = cluster.client();
   await fill(client, "a", "b");
-  for (const keys of [undefined, false]) {
-    cluster.keys = keys;
-    const appends = cluster.node(0).requests.length;
-    const reading = failureOf(client.consume({ key: "a" }).next());
-    expect(await reading).toMatchObject({ code: "keys-not-kept" });
-    const append = failureOf(client.produce("x", { ifUnchanged: { a: 1 } }));
-    expect(await append).toMatchObject({ code: "keys-not-kept", outcome: "not_applied" });
-    expect(cluster.node(0).requests).toHaveLength(appends);
-  }
-  // The answer isn't remembered, because the index can be turned on.
-  cluster.keys = true;
-  await client.produce("x", { ifUnchanged: { a: 0 } });
+  const message: unknown = expect.stringContaining("Set keys: true on the log first.");
+  const refused = { code: "keys-not-kept", message };
+  expect(await failureOf(client.consume({ key: "a" }).next())).toMatchObject(refused);
+  expect(await failureOf(client.stream("a").read())).toMatchObject(refused);
+  const append = await failureOf(client.produce("x", { ifUnchanged: { a: 0 } }));
+  expect(append).toMatchObject({ ...refused, outcome: "not_applied" });
+  // The refusal isn't remembered, because the index can be turned on.
+  await client.createLog("default", { keys: true });
+  expect(await client.produce("x", { ifUnchanged: { a: 0 } })).toMatchObject({ offset: 2 });
 });
 
-test("an append that can't be sent doesn't hold up those after it", async () => {
+test("a refused append doesn't hold up those after it", async () => {
   const { cluster, client } = await start();
   cluster.keys = false;
   const producer = client.producer();

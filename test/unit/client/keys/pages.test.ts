@@ -90,7 +90,7 @@ test("an answer without next isn't taken for the last page", async () => {
   expect(listing.value?.records).toHaveLength(1);
 });
 
-test.each(["not-found", "data-damaged"] as const)("passes over a server with %s", async (code) => {
+test.each(["internal", "data-damaged"] as const)("passes over a server with %s", async (code) => {
   const { client, next } = manualHttp();
   const listing = watch(client.listKeys());
   await (await next()).refuse(code);
@@ -101,10 +101,9 @@ test.each(["not-found", "data-damaged"] as const)("passes over a server with %s"
 });
 
 test.each([
-  [["not-found", "not-found", "not-found"], "unsafe-change"],
-  [["not-found", "data-damaged", "not-found"], "data-damaged"],
-  // The second server may have the call once it's back.
-  [["not-found", "unavailable", "not-found"], undefined],
+  [["data-damaged", "internal", "data-damaged"], "data-damaged"],
+  // The second server may have an intact copy once it's back.
+  [["data-damaged", "unavailable", "data-damaged"], undefined],
 ] as const)("after %j, the error is %s", async (codes, code) => {
   const { client, next } = manualHttp();
   const listing = watch(client.listKeys());
@@ -112,7 +111,7 @@ test.each([
   expect((listing.error as ProglogError | undefined)?.code).toBe(code);
 });
 
-test("waits for the only server with the call, which is avoided after a silence", async () => {
+test("waits for the only server with an intact copy, which is avoided after a silence", async () => {
   const { client, clock, requests } = manualHttp();
   const listing = watch(client.listKeys({ timeoutMs: 30_000 }));
   const isAtA = ({ line }: { line: string }): boolean => line.startsWith("a ");
@@ -120,7 +119,9 @@ test("waits for the only server with the call, which is avoided after a silence"
   for (let step = 0; step < 100 && !listing.isDone; step += 1) {
     await clock.advance(100);
     for (const asked of requests.slice(1))
-      await (isAtA(asked) ? asked.answer({ messages: [], next: null }) : asked.refuse("not-found"));
+      await (isAtA(asked)
+        ? asked.answer({ messages: [], next: null })
+        : asked.refuse("data-damaged"));
   }
   expect(requests.filter((asked) => !isAtA(asked)).length).toBeGreaterThan(1);
   expect(listing).toEqual({ isDone: true, value: { records: [], next: null } });

@@ -69,14 +69,6 @@ test("an id that the cluster may have forgotten is used up, and replaced", async
   expect(new Set(ids).size).toBe(2);
 });
 
-test("later calls wait ten minutes for an older leader that can't use up the id", async () => {
-  const { nodes, sent } = await afterSeries(() => "unknown");
-  await nodes.clock.advance(599_000);
-  expect(sent()).toBe("");
-  await nodes.clock.advance(4000);
-  expect(sent()).toMatch(/^later/);
-});
-
 test("the first plain part of a series shuts out an append that went alone", async () => {
   const nodes = new ManualNodes();
   const sizes: number[] = [];

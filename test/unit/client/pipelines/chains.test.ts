@@ -93,22 +93,22 @@ test("a call that was chained to a refused append is known not to be applied", a
 });
 
 test.each([true, false])(
-  "appends are chained once the format is raised (at the leader: %s)",
+  "chained appends take less than half the time (at the leader: %s)",
   async (isAtLeader) => {
-    const { cluster, client: admin } = await simulated({ format: 6 });
+    const { cluster, client: admin } = await simulated();
     await admin.produce("first");
     const nodes = cluster.nodes.filter((node) => (node === cluster.leader()) === isAtLeader);
     const servers = nodes.map(({ name }) => `${name}:8400`);
-    const client = cluster.client({ servers, discovery: false, batchRecordsMax: 1 });
-    const measure = async (): Promise<number> => {
+    const measure = async (appendsInFlightMax: number): Promise<number> => {
+      const options = { servers, discovery: false, batchRecordsMax: 1, appendsInFlightMax };
+      const client = cluster.client(options);
       const startMs = cluster.nowMs;
       await Promise.all(range(40).map(async (text) => client.produce(text)));
       return cluster.nowMs - startMs;
     };
-    const oneByOneMs = await measure();
-    await admin.createLog("raises");
-    expect(await measure()).toBeLessThan(oneByOneMs / 2);
-    expect(await textsOf(client)).toEqual(["first", ...range(40), ...range(40)]);
+    const oneByOneMs = await measure(1);
+    expect(await measure(5)).toBeLessThan(oneByOneMs / 2);
+    expect(await textsOf(admin)).toEqual(["first", ...range(40), ...range(40)]);
   },
 );
 

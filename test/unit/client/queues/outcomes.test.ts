@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
-import { QueueTable, withOlderQueues } from "../../../../src/state-machine/queues/table.js";
+import { QueueTable } from "../../../../src/state-machine/queues/table.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { start as startWorld } from "../../service/queues/world.js";
 import { fail, start } from "./cluster.js";
@@ -74,11 +74,17 @@ test("the newest 100 000 are remembered, and a forgotten one never counts as don
   }
 });
 
+/** The queues as format 4 stores them. */
+function inFormat4(saved: Checkpoint): Checkpoint {
+  const queues = saved.queues.map(({ first: _, knownFrom: _known, ...row }) => row);
+  return { ...saved, queues, outcomes: [] };
+}
+
 test("format 4 stores nothing new, and its finished jobs stay unknown", async () => {
-  const old = tableOf(withOlderQueues(await savedQueue()), false);
+  const old = tableOf(inFormat4(await savedQueue()), false);
   old.end("done", [0]);
   old.end("cancel", [300]);
-  expect(old.save()).toEqual(withOlderQueues(old.save()));
+  expect(old.save()).toEqual(inFormat4(old.save()));
   const raised = tableOf(old.save());
   raised.end("done", [301]);
   raised.end("cancel", [1]);

@@ -1,7 +1,6 @@
 /** Transactions under contention, faults and limits, in simulated time. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { json } from "../../../../src/index.js";
 import type { Transaction } from "../../../../src/index.js";
@@ -312,16 +311,4 @@ test("a transaction that writes doesn't overtake an empty one with the same job"
   });
   await cluster.until(() => ends.length > 0);
   expect([ends, await client.endOffset()]).toEqual([["ok", "job-finished not_applied"], 0]);
-});
-
-test("a write with a job's options is refused if a server would ignore them", async () => {
-  const { cluster, client, log } = await start();
-  const { queues } = present(cluster.leader()?.life, "it runs").core;
-  const older = new ProglogError("unsafe-change", "Too old.", { retryable: false });
-  vi.spyOn(queues, "checkJobOptions").mockRejectedValue(older);
-  const call = client.transaction((tx) => {
-    tx.produce(log, "x", { attempts: 3 });
-    tx.produce(log, "plain");
-  });
-  expect(await endsOf([call])).toEqual(["unsafe-change not_applied"]);
 });
