@@ -29,6 +29,7 @@ import { withTransactions } from "./model/transactions.js";
 import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
 import type { FaultClass, Plan } from "./plan.js";
 import { withSlowness } from "./slowness.js";
+import { withUpgrade } from "./upgrade/plan.js";
 
 interface Family {
   /** Added to each seed, so that the same seed has other faults in another family. */
@@ -86,6 +87,7 @@ const families = {
   burst: { salt: 29_000_000, steps: 500, extend: withBurst },
   fairness: { salt: 30_000_000, steps: 500, extend: withSlowTenants },
   groups: ofModel(31_000_000, groupPlan, 5000),
+  upgrade: { salt: 32_000_000, steps: 4000, extend: withUpgrade },
 } satisfies Record<string, Family>;
 
 export type FamilyName = keyof typeof families;

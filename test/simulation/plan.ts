@@ -14,6 +14,7 @@ import type { AdverseConditions } from "./adverse-conditions.js";
 import type { BucketPlan } from "./bucket/plan.js";
 import type { RecoveryMethod } from "./disaster-recovery/plan.js";
 import type { ModelPlan } from "./model/plan.js";
+import type { UpgradePlan } from "./upgrade/plan.js";
 
 /** The classes of faults, as reports name them. */
 export const faultClasses = [
@@ -102,6 +103,8 @@ export interface Plan {
     readonly conditionalRate: number;
     /** Share of appends that are sent as several copies at once, to different nodes. */
     readonly copiesRate: number;
+    /** Share of appends with an idempotency key, or with a producer that never appends again. */
+    readonly singleRate?: number;
   };
   readonly logs: LogUse;
   /** True if files are damaged, which nodes must heal by themselves (see disk-damage.ts). */
@@ -125,6 +128,7 @@ export interface Plan {
   readonly troublesMinority?: boolean;
   readonly badDay?: AdverseConditions;
   readonly bucket?: BucketPlan;
+  readonly upgrade?: UpgradePlan;
   /** How each cluster after the first one is founded. */
   readonly successions?: readonly RecoveryMethod[];
 }

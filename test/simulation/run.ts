@@ -3,6 +3,7 @@
  * The cluster must then come to rest, serve requests, and hold exactly what it acknowledged. In
  * some runs, a restored or recovered cluster takes over before that, and gets faults of its own.
  */
+import { formatFor } from "../../src/common/formats.js";
 import { decodeBatch } from "../../src/common/record.js";
 import type { Message } from "../../src/raft/index.js";
 import type { CommitLog } from "../../src/storage/commit-log/commit-log.js";
@@ -36,6 +37,7 @@ import { Recording } from "./recording.js";
 import { Slowness } from "./slowness.js";
 import type { TraceEvent } from "./trace.js";
 import { Trace } from "./trace.js";
+import { Upgrade } from "./upgrade/upgrade.js";
 import { Violation, World } from "./world.js";
 
 export interface RunOptions extends SeedRun {
@@ -128,6 +130,7 @@ class Run {
     if (plan.bucket !== undefined && this.#model !== undefined) {
       this.#world.bucket = new BucketRun(this.#world, plan.bucket, this.#model.ledger);
     }
+    this.#world.upgrade = plan.upgrade && new Upgrade(this.#world, this.#faults, plan.upgrade);
     const { trace } = this.#world;
     this.#world.network.observer = {
       sent: (message, wire) => {
@@ -191,6 +194,8 @@ class Run {
     process.on("unhandledRejection", unhandled);
     const endWatch = this.#model?.watch();
     const endBucketWatch = this.#world.bucket?.watch();
+    const { upgrade } = this.#world;
+    const endRaiseWatch = upgrade?.raise.watch();
     const endLateAnswers = new LateAnswers(this.#world, () => this.#isFaultyPhaseOver).watch();
     try {
       this.#startNodes();
@@ -198,7 +203,8 @@ class Run {
       if (this.#world.plan.diskBytes !== undefined) await this.#fillDisks();
       if (this.#model === undefined) this.#startFaults();
       else this.#startModel(this.#model);
-      await this.#advance(() => this.#isFaultyPhaseOver);
+      if (upgrade === undefined) await this.#advance(() => this.#isFaultyPhaseOver);
+      else await this.#upgrade(upgrade);
       for (const way of this.#world.plan.successions ?? []) await this.#succeed(way);
       if (this.#options.until === undefined) await this.#finish();
     } catch (error) {
@@ -206,6 +212,7 @@ class Run {
       this.#world.violation ??= error;
     } finally {
       endLateAnswers?.();
+      endRaiseWatch?.();
       endBucketWatch?.();
       endWatch?.();
       process.removeListener("unhandledRejection", unhandled);
@@ -287,6 +294,43 @@ class Run {
     await this.#advance(() => this.#isFaultyPhaseOver);
   }
 
+  /** Runs the old format for the family's steps, and then the upgrade, with faults throughout. */
+  async #upgrade(upgrade: Upgrade): Promise<void> {
+    const { simulation } = this.#world;
+    const { steps, until = Infinity } = this.#options;
+    const advance = async (count: number, isOver = (): boolean => false): Promise<void> => {
+      const last = simulation.stepCount + count;
+      if (simulation.stepCount < until)
+        await this.#advance(() => simulation.stepCount >= last || isOver());
+    };
+    this.#lastFaultyStep = Infinity;
+    await advance(steps / 2);
+    upgrade.loseFollower();
+    await advance(steps / 2);
+    if (simulation.stepCount >= until) return;
+    if (upgrade.plan.staysFull) {
+      this.#heal();
+      this.#restartAll();
+      await advance(steps / 4);
+    }
+    upgrade.begin();
+    const deadlineMs = simulation.nowMs + restMs;
+    const isOver = (): boolean => upgrade.raise.isApplied || simulation.nowMs > deadlineMs;
+    await advance(upgrade.plan.staysFull ? Infinity : 2 * steps, isOver);
+    if (upgrade.plan.staysFull && !upgrade.raise.isApplied && isOver())
+      this.#world.violate("F4", "The format isn't raised while the disks have only their reserve.");
+    await advance(steps / 2);
+    this.#lastFaultyStep = simulation.stepCount;
+    upgrade.end();
+  }
+
+  /** Starts work that needs a disk format. It may have to wait for an upgrade. */
+  #startFrom(format: number, start: () => void): void {
+    const { upgrade } = this.#world;
+    if (upgrade === undefined) start();
+    else upgrade.from(format, start);
+  }
+
   #startClients(): void {
     const { writers, readers } = this.#world.plan.clients;
     for (let at = 1; at <= writers; at += 1) this.#newClient(this.#writers, `w${String(at)}`);
@@ -300,10 +344,11 @@ class Run {
         this.#guard(program.follow());
       } else {
         this.#programs.push(program);
-        this.#watch(kind === "write" ? program.write() : program.read());
+        if (kind === "read") this.#watch(program.read());
+        else this.#startFrom(formatFor.chainedAppends, () => this.#watch(program.write()));
       }
     }
-    this.#startLogs();
+    this.#startFrom(formatFor.logs, () => this.#startLogs());
   }
 
   /** Starts what works with named logs and cursors. */
@@ -315,8 +360,9 @@ class Run {
       this.#watch(keeper.work());
     }
     if (pipeWorkers > 0) {
-      this.#pipe = new SimulatedPipe(this.#world, pipeWorkers, isPipeExclusive);
-      this.#watch(this.#pipe.work());
+      const pipe = new SimulatedPipe(this.#world, pipeWorkers, isPipeExclusive);
+      this.#pipe = pipe;
+      this.#startFrom(formatFor.cursorTerms, () => this.#watch(pipe.work()));
     }
     if (clerks === 0) return;
     this.#shop = new KeyUpdaters(this.#world, clerks);
@@ -363,6 +409,7 @@ class Run {
         this.#logInvariants.check(node);
         this.#extraRoom.check(node);
         this.#world.wallClocks.look(node);
+        this.#world.upgrade?.look(node);
       }
       if (this.#world.failures.length > 0) this.#faults.tend();
       if (this.#world.violation !== undefined) throw this.#world.violation;
@@ -393,10 +440,13 @@ class Run {
     if (this.#model === undefined) await this.#settle("come to rest");
     await this.#serve({ isWhole: true });
     await this.#catchUp();
-    if (this.#world.plan.clients.copiesRate > 0) await this.#repeat();
-    const { bucket, plan } = this.#world;
+    const { bucket, upgrade, plan } = this.#world;
+    if (plan.clients.copiesRate > 0 || upgrade !== undefined) await this.#repeat();
+    if (upgrade !== undefined)
+      await this.#await(upgrade.useNewFeatures(), () => "The new format's features don't work.");
     if (bucket !== undefined) await this.#awaitBucket(bucket, bucket.finish());
     await this.#judge();
+    upgrade?.judge();
     if (plan.checksLiveness === true) {
       // No operator helps.
       this.#whole = [];

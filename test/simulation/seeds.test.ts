@@ -105,6 +105,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(4, "liveness"),
     ...first(4, "burst"),
     ...first(6, "fairness"),
+    ...first(30, "upgrade"),
     ...Object.values(rareCases),
   ];
   const failures: string[] = [];

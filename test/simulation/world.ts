@@ -20,6 +20,7 @@ import { ObservedLog } from "./observed-log.js";
 import type { Plan } from "./plan.js";
 import { compresses } from "./plan.js";
 import type { Trace } from "./trace.js";
+import type { Upgrade } from "./upgrade/upgrade.js";
 import { WallClocks } from "./wall-clocks.js";
 
 const divergenceEvents = new Set([
@@ -100,6 +101,8 @@ export class World {
   readonly flipped = new Set<string>();
   /** Only in seeds with a bucket. It is set before any node starts. */
   bucket: BucketRun | undefined;
+  /** Only in seeds with an upgrade. It is set before any node starts. */
+  upgrade: Upgrade | undefined;
   /** True while a recovery applies entries that count as the cluster's own. */
   isRecovering = false;
   /** Called when a node has the records of a snapshot, but not yet its tables. */
@@ -133,9 +136,8 @@ export class World {
   }
 
   get hasNamedLogs(): boolean {
-    return (
-      this.namedLogs.size > 0 || this.plan.model !== undefined || this.plan.checksLiveness === true
-    );
+    const { model, upgrade, checksLiveness } = this.plan;
+    return this.namedLogs.size > 0 || (model ?? upgrade ?? checksLiveness) !== undefined;
   }
 
   /** A random stream that differs for each cluster of the run. */
@@ -162,10 +164,16 @@ export class World {
       // Nothing reads the history of the members here.
       membershipLookMs: 0,
       limits: this.plan.limits,
-      adjust: (parts) => ({ ...parts, bucket: this.bucket?.site.view(name, parts.clock) }),
+      adjust: (parts) => ({
+        ...parts,
+        bucket: this.bucket?.site.view(name, parts.clock),
+        limits: { ...parts.limits, ...this.upgrade?.limitsOf(node) },
+      }),
       clockRate: () => this.rates.get(name) ?? 1,
       onStart: (started) => this.wallClocks.started(started),
-      onCheckpoint: (saving, { raftFile: _own, ...common }) => {
+      onCheckpoint: (saving, checkpoint) => {
+        const { raftFile: _own, ...common } = checkpoint;
+        this.upgrade?.raise.noteCheckpoint(saving, checkpoint);
         this.#checkCheckpoint(saving, common.appliedIndex, crc32(encodeCheckpoint(common)));
         const { appliedIndex = Infinity } = saving.life?.core.replica ?? {};
         if (appliedIndex < common.appliedIndex) this.onInstall(saving);

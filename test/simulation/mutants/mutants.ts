@@ -30,6 +30,7 @@ import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
 import { tenantMutants } from "./tenant-mutants.js";
 import { transactionMutants } from "./transaction-mutants.js";
+import { upgradeMutants } from "./upgrade-mutants.js";
 
 function inFamily(family: FamilyName, some: readonly Mutant[]): Mutant[] {
   return some.map((mutant) => ({ family, ...mutant }));
@@ -61,5 +62,6 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("bucket", bucketMutants),
   ...inFamily("liveness", livenessMutants),
   ...inFamily("restore", restoreMutants),
+  ...inFamily("upgrade", upgradeMutants),
   ...inFamily("schedules", consistencyCheckMutants),
 ];

@@ -4,6 +4,7 @@
 import { isPairName, requiredPairs } from "../event-pairs.js";
 import type { SeedRun } from "../families.js";
 import type { RunReport } from "../run.js";
+import { stages, strikesAt } from "../upgrade/plan.js";
 import { replayCommand } from "./failure.js";
 
 /** The result of one run, in a form that can be sent between processes. */
@@ -91,7 +92,8 @@ export class Summary {
     const reached = new Set(
       this.#runs.flatMap(({ counts, injected }) => [...counts, ...injected].map(([name]) => name)),
     );
-    return [...requiredPairs, ...requiredDamages].filter((name) => !reached.has(name));
+    const required = [...requiredPairs, ...requiredDamages, ...stages.map(strikesAt)];
+    return required.filter((name) => !reached.has(name));
   }
 
   #sum(of: (run: SeedResult) => number): number {

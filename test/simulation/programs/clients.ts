@@ -61,6 +61,8 @@ export class SimulatedClient {
   readonly #copies: SeededRandom;
   /** A random stream only for pages. */
   readonly #pages: SeededRandom;
+  /** A random stream only for the writes in `#singles`. */
+  readonly #singleRandom: SeededRandom;
   readonly #caller: SimulatedCaller;
   readonly name: string;
   #target = "";
@@ -68,6 +70,8 @@ export class SimulatedClient {
   #sequence = 0;
   /** The newest writes with a producer, as many as nodes remember. */
   readonly #newest: Write[] = [];
+  /** The writes whose producer has no other append. Nodes remember all of them. */
+  readonly #singles: Write[] = [];
   #isStopped = false;
 
   constructor(world: World, log: ObservedLog, name: string) {
@@ -77,6 +81,7 @@ export class SimulatedClient {
     this.#random = new SeededRandom(world.plan.seed, name);
     this.#copies = new SeededRandom(world.plan.seed, `copies of ${name}`);
     this.#pages = new SeededRandom(world.plan.seed, `pages of ${name}`);
+    this.#singleRandom = new SeededRandom(world.plan.seed, `singles of ${name}`);
     this.#caller = new SimulatedCaller(world, name);
     this.#retarget();
   }
@@ -144,7 +149,13 @@ export class SimulatedClient {
 
   /** Does one append, and repeats it if that is safe. @returns True if it was acknowledged. */
   async append(): Promise<boolean> {
-    const { idempotentRate, conditionalRate, copiesRate } = this.#world.plan.clients;
+    const {
+      idempotentRate,
+      conditionalRate,
+      copiesRate,
+      singleRate = 0,
+    } = this.#world.plan.clients;
+    if (this.#singleRandom.chance(singleRate)) return this.#appendSingle();
     const isConditional = this.#random.chance(conditionalRate);
     const hasCopies = this.#copies.chance(copiesRate);
     const write: Write = {
@@ -159,6 +170,26 @@ export class SimulatedClient {
     this.#newest.push(write);
     if (this.#newest.length > rememberedCount) this.#newest.shift();
     return hasCopies ? this.#sendCopies(write) : this.#insist(write);
+  }
+
+  /** Does an append with a name of its own, and sometimes repeats an earlier one. */
+  async #appendSingle(): Promise<boolean> {
+    const random = this.#singleRandom;
+    // An idempotency key, a producer that a client has named, and one that a program has named.
+    const prefix = random.pick(["k/", "k/", "p/~", "p/"]);
+    const write: Write = {
+      values: this.#newValues(),
+      expectedOffset: undefined,
+      producer: { id: `${prefix}${this.name}-${this.#singles.length}`, sequence: 0 },
+      attempts: [],
+      firstCount: 0,
+      isVoid: false,
+    };
+    this.#singles.push(write);
+    const isDone = await this.#insist(write);
+    const earlier = random.pick(this.#singles);
+    if (earlier.place !== undefined && random.chance(0.5)) await this.#attempt(earlier);
+    return isDone;
   }
 
   #nextSequence(): Producer {
@@ -311,7 +342,7 @@ export class SimulatedClient {
    * All answers must match the earlier ones.
    */
   async repeat(host: string): Promise<void> {
-    for (const write of this.#newest) {
+    for (const write of [...this.#singles.slice(0, 3), ...this.#newest]) {
       const { place, isVoid } = write;
       if (place === undefined && !isVoid) continue;
       const before = write.firstCount;

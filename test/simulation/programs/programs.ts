@@ -90,6 +90,20 @@ export class SimulatedProgram {
     });
   }
 
+  /** Repeats work with the client until it succeeds. */
+  async insist(work: (client: Client) => Promise<void>): Promise<void> {
+    for (;;) {
+      try {
+        await work(this.#client);
+        return;
+      } catch (error) {
+        if (!(error instanceof ProglogError)) throw error;
+        this.#world.note(this.name, "call", `${error.code}: ${error.message}`);
+      }
+      await this.#pause();
+    }
+  }
+
   /** Appends several records at once, again and again. */
   async write(): Promise<void> {
     while (!this.#isStopped) {

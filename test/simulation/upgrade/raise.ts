@@ -1,0 +1,120 @@
+/**
+ * Follows the entries that raise the disk format, and checks I16: a leader without `limits.format`
+ * proposes no command before such an entry. It only watches.
+ */
+import { formatVersionMin } from "../../../src/common/formats.js";
+import { Raft } from "../../../src/raft/index.js";
+import type { Proposal } from "../../../src/raft/index.js";
+import { formatOf } from "../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import { frameKinds } from "../../../src/storage/frame.js";
+import type { NodeLife, SimulatedNode } from "../../../src/testing/simulated/node.js";
+import { durableImage } from "../durable-image.js";
+import type { World } from "../world.js";
+import type { Stage } from "./plan.js";
+
+interface Entry {
+  readonly index: number;
+  readonly term: number;
+}
+
+/** The position of the kind in a frame's header. */
+const kindAt = 5;
+
+export class Raise {
+  /** True once any node has applied the raise. */
+  isApplied = false;
+  readonly #world: World;
+  readonly #isUpgraded: (node: SimulatedNode) => boolean;
+  /** Several leaders may propose the raise. A later one may replace an earlier one's entry. */
+  readonly #entries: Entry[] = [];
+  /** The processes that have started to save a checkpoint in the new format. */
+  readonly #saving = new WeakSet<NodeLife>();
+
+  constructor(world: World, isUpgraded: (node: SimulatedNode) => boolean) {
+    this.#world = world;
+    this.#isUpgraded = isUpgraded;
+  }
+
+  /** Watches what all leaders append. @returns A function that ends the watch. */
+  watch(): () => void {
+    const { step } = Raft.prototype;
+    const note = this.#noteProposals.bind(this);
+    Raft.prototype.step = function (event) {
+      if (event.type !== "propose") return step.call(this, event);
+      const { id, lastIndex } = this.status();
+      const effects = step.call(this, event);
+      note(id, lastIndex, event.proposals.slice(0, this.status().lastIndex - lastIndex));
+      return effects;
+    };
+    return () => void Object.assign(Raft.prototype, { step });
+  }
+
+  #noteProposals(id: string, lastIndex: number, proposals: readonly Proposal[]): void {
+    const world = this.#world;
+    const node = world.nodes.find(({ life }) => life?.self.id === id);
+    if (node?.life === undefined || !this.#isUpgraded(node)) return;
+    const { term, state } = node.life.core.replica;
+    for (const [nth, { data }] of proposals.entries()) {
+      const index = lastIndex + nth + 1;
+      if (data[kindAt] === frameKinds.format) this.#noteEntry(node, { index, term });
+      else if (state.format < formatVersionMin && this.#entryOf(node.life) === undefined) {
+        const what = `proposes entry ${index} of kind ${String(data[kindAt])}`;
+        world.fail("I16", `${node.name}: ${what} in format ${state.format}`);
+      }
+    }
+  }
+
+  #noteEntry({ name, life }: SimulatedNode, entry: Entry): void {
+    const world = this.#world;
+    world.note(name, "raise", `entry ${entry.index} of term ${entry.term}`);
+    if (this.#entries.push(entry) > 1) {
+      world.count("raises proposed again");
+      return;
+    }
+    world.count(`raises from format ${String(life?.core.replica.state.format)}`);
+    const indexes = new Set(world.nodes.map(({ disk }) => durableImage(disk).checkpointIndex));
+    if (indexes.size > 1) world.count("raises with checkpoints at different entries");
+  }
+
+  /** Returns the raise in a node's Raft log, if there is one. */
+  #entryOf({ core: { replica } }: NodeLife): Entry | undefined {
+    return this.#entries.find(({ index, term }) => replica.termAt(index) === term);
+  }
+
+  /** Call this before a node saves a checkpoint, either its own or that of a snapshot. */
+  noteCheckpoint(node: SimulatedNode, checkpoint: Checkpoint): void {
+    if (node.life === undefined) return;
+    const { appliedIndex, state } = node.life.core.replica;
+    const isNew = formatOf(checkpoint) >= formatVersionMin;
+    if (isNew) this.#saving.add(node.life);
+    const isSnapshot = appliedIndex < checkpoint.appliedIndex;
+    if (isSnapshot && state.format < formatVersionMin && this.#isUpgraded(node))
+      this.#world.count(`snapshots of the ${isNew ? "new" : "old"} format for an old state`);
+  }
+
+  /** Returns how far a node is, or undefined if the raise hasn't started or is over for it. */
+  stageOf({ life, disk }: SimulatedNode): Stage | undefined {
+    if (life === undefined) return undefined;
+    const { replica } = life.core;
+    const entry = this.#entryOf(life);
+    if (replica.state.format >= formatVersionMin) {
+      this.isApplied = true;
+      if (entry === undefined || durableImage(disk).checkpointIndex >= entry.index)
+        return undefined;
+      return this.#saving.has(life) ? "during the checkpoint" : "before the checkpoint";
+    }
+    if (entry === undefined) return this.#isDue ? "before the proposal" : undefined;
+    // A follower learns of the commit after its leader.
+    const isCommitted = this.isApplied || replica.status().commitIndex >= entry.index;
+    if (durableImage(disk).terms.get(entry.index) !== entry.term) return "before the sync";
+    return isCommitted ? "before it is applied" : "before the commit";
+  }
+
+  /** True if an upgraded node leads, and hasn't proposed the raise yet. */
+  get #isDue(): boolean {
+    const leader = this.#world.leader();
+    if (this.isApplied || leader?.life === undefined) return false;
+    return this.#isUpgraded(leader) && this.#entryOf(leader.life) === undefined;
+  }
+}
