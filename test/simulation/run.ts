@@ -82,6 +82,8 @@ export interface RunReport {
  * whether it serves its clients, has the same limit.
  */
 const restMs = 120_000;
+/** Virtual time within which an upgrade must raise the format, if only its own faults happen. */
+const raiseMs = 30_000;
 const servedMin = 10;
 const finalReadsMax = 1000;
 
@@ -314,11 +316,11 @@ class Run {
       await advance(steps / 4);
     }
     upgrade.begin();
-    const deadlineMs = simulation.nowMs + restMs;
-    const isOver = (): boolean => upgrade.raise.isApplied || simulation.nowMs > deadlineMs;
-    await advance(upgrade.plan.staysFull ? Infinity : 2 * steps, isOver);
-    if (upgrade.plan.staysFull && !upgrade.raise.isApplied && isOver())
-      this.#world.violate("F4", "The format isn't raised while the disks have only their reserve.");
+    const deadlineMs = upgrade.plan.staysFull ? simulation.nowMs + raiseMs : Infinity;
+    await advance(upgrade.plan.staysFull ? Infinity : 2 * steps, () => {
+      if (simulation.nowMs <= deadlineMs) return upgrade.raise.isApplied;
+      return this.#world.violate("F4", "Disks that have only their reserve prevent the raise.");
+    });
     await advance(steps / 2);
     this.#lastFaultyStep = simulation.stepCount;
     upgrade.end();
