@@ -8,6 +8,7 @@ import type {
   BatchesRequest,
   ClientChannels,
   NodeCalls,
+  ReadRequest,
 } from "../../../src/client/grpc/node-calls.js";
 import type { KeyCondition } from "../../../src/common/api/keys/keys.js";
 import { matcherOf } from "../../../src/common/api/keys/record-match.js";
@@ -135,7 +136,7 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
     const calls: Partial<NodeCalls> = {
       address,
       call: async (name, request, limits) => this.call(next(), name, request, limits),
-      read: async ({ offset, consistency }) => this.#read(next(), offset, consistency),
+      read: async (request) => this.#read(next(), request),
       consumeBatches: (request) => {
         const stopping = new AbortController();
         const batches = this.#batches(next(), request, stopping.signal);
@@ -277,12 +278,18 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
     throw new ProglogError("unavailable", "It belongs to another cluster.", { fields });
   }
 
-  async #read(rpcAddr: string, offset: number, consistency: Consistency): Promise<LogRecord> {
+  async #read(
+    rpcAddr: string,
+    { consistency, sinceMs, ...asked }: ReadRequest,
+  ): Promise<LogRecord> {
     const node = this.#ours(rpcAddr);
     const error = node.readErrors.shift();
     if (error !== undefined) throw error;
     node.readCount += 1;
-    if (offset >= node.endOffset && consistency === "linearizable") this.#confirm(node);
+    if (asked.offset >= node.endOffset && consistency === "linearizable") this.#confirm(node);
+    // A record's timestamp is its offset.
+    const found = Math.max(sinceMs ?? Infinity, this.startOffset);
+    const offset = found < node.endOffset ? found : asked.offset;
     if (offset < this.startOffset) throw this.#trimmed();
     const { endOffset } = node;
     if (offset >= endOffset) {

@@ -6,6 +6,7 @@ import { describe, expect, test } from "vitest";
 import { errorTable } from "../../../src/common/errors.js";
 import type { Route } from "../../../src/http/routes/route-table.js";
 import { openApi, routes } from "../../../src/http/routes/routes.js";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import { read } from "../../repo/tidy/tree.js";
 import { call, eventually, expectProblem, jsonOf, RawClient, startGateway } from "./harness.js";
 import type { Gateway } from "./harness.js";
@@ -71,7 +72,8 @@ describe("/cluster", () => {
   test("adds a member, promotes it, removes it, and transfers leadership", async () => {
     const gateway = await startGateway();
     const { world } = gateway.node;
-    world.nodes.set(other.rpcAddr, { clusterId: null, member: other });
+    const member = { ...other, format: formatVersionMax };
+    world.nodes.set(other.rpcAddr, { clusterId: null, member });
     const added = await change(gateway, "/cluster/members", { rpcAddr: other.rpcAddr });
     expect(added.status).toBe(201);
     expect(await jsonOf(added)).toMatchObject({ id: other.id, name: "two", role: "learner" });
