@@ -14,7 +14,10 @@ const outdated = { code: "ticket-outdated", outcome: "not_applied" };
 /** A leader whose changes the test runs itself. */
 function leader() {
   const state = { isLeader: true, state: { clusterId: "c" }, term: 1, appliedIndex: 5 };
-  const replica = Object.assign(state, { status: () => ({ lastIndex: 6 }) }) as unknown as Replica;
+  const replica = Object.assign(state, {
+    status: () => ({ lastIndex: 6 }),
+    formats: { isPending: false },
+  }) as unknown as Replica;
   const tickets = new Tickets(replica);
   const change = async (
     name: "promoteMember" | "demoteMember",

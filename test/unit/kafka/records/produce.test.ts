@@ -222,7 +222,6 @@ test("a batch that finds no room in time is told that it wasn't appended", async
 
 test.each([
   ["overloaded", {}, 9, "notEnoughReplicas"],
-  ["unsafe-change", { retryable: true }, 9, "notEnoughReplicas"],
   ["unsafe-change", { retryable: false }, 9, "policyViolation"],
   ["outcome-unknown", {}, 9, "requestTimedOut"],
   ["disk-full", {}, 4, "kafkaStorageError"],

@@ -548,7 +548,7 @@ test("without a quorum, writes fail at once and reads of existing records work",
 test("repeats its answer to a repeated append, and refuses other records with the same sequence or key", async () => {
   const log = await one(7, ["before"]);
   for (const id of ["p/orders", "k/order-7"]) {
-    const producer = { id, sequence: 1 };
+    const producer = { id, sequence: 0 };
     const first = await log.produce({ ...request("a", "b"), producer });
     expect(await log.produce({ ...request("a", "b"), producer })).toEqual({
       ...first,

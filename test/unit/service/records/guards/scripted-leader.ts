@@ -78,6 +78,7 @@ export function scriptedLeader() {
     areTablesBehind: false,
     pendingAppendBytes: 0,
     budget: new WorkBudget(clock),
+    formats: { isPending: false },
     outvotedMembers: { check: vi.fn() },
     logs: { has: (log: number): boolean => log === 1, at: () => stored, boundsOf: () => stored },
     keys: {
