@@ -26,8 +26,10 @@ export const retentionMutants: readonly Mutant[] = [
     rule: "R-S9",
     why: "a deposed leader has dropped records that all others keep",
     file: "src/replica/replica.ts",
-    find: "    // A cluster that has only the default log",
-    replace: "    for (const [one, offset] of trim) this.logs.trim(one, offset);\n    //",
+    find: "async trim(trim: readonly LogTrim[]): Promise<void> {",
+    replace:
+      "async trim(trim: readonly LogTrim[]): Promise<void> {\n" +
+      "    for (const [one, offset] of trim) this.logs.trim(one, offset);",
   },
   {
     name: "trimmed-bytes-gone-before-the-checkpoint",

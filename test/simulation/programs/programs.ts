@@ -48,6 +48,8 @@ export class SimulatedProgram {
     this.#client = new InternalClient(
       {
         servers: nodes.map(({ host }) => `${host}:8400`),
+        // Nodes are down on purpose.
+        onWarning: () => undefined,
         clock: this.#process,
         random: new SeededRandom(plan.seed, `client of ${name}`),
         deliveryTimeoutMs: plan.clients.timeoutMs * 4,

@@ -53,7 +53,7 @@ export class Upgrade {
     return process !== undefined && this.#limited.has(process);
   }
 
-  /** Starts work at once if the old format can hold its data, and else when no node has the limit. */
+  /** Starts work now if the old format can hold its data, or else once no node has the limit. */
   from(format: number, start: () => void): void {
     if (format <= this.plan.format) start();
     else this.#deferred.push(start);
