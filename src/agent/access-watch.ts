@@ -12,6 +12,7 @@ import { readFile, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 
 import type { Clock } from "../common/clock.js";
+import { decodeText } from "../common/text/decode.js";
 import type { Logger } from "../observability/logger.js";
 import type { Access } from "../security/access.js";
 import type { Rules } from "../security/rules.js";
@@ -73,7 +74,9 @@ export class AccessWatch {
 
   async #read(): Promise<void> {
     const { access, path, logger } = this.#parts;
-    const read = await readFile(path, "utf8").catch((error: unknown) => error as Error);
+    const read = await readFile(path)
+      .then((bytes) => decodeText(bytes, `The access file ${path}`))
+      .catch((error: unknown) => error as Error);
     const seen = String(read);
     this.#last = { seen, count: seen === this.#last.seen ? this.#last.count + 1 : 1 };
     if (this.#last.count !== 2) return;

@@ -13,6 +13,7 @@ import { fileURLToPath } from "node:url";
 
 import { containerMemoryBytes } from "../agent/options/memory.js";
 import { systemClock } from "../common/system.js";
+import { decodeText } from "../common/text/decode.js";
 import { version } from "../gen/version.js";
 import { runCommandLine } from "./command-line.js";
 import type { ProcessContext } from "./process-context.js";
@@ -72,7 +73,7 @@ const context: ProcessContext = {
     return standardOutput(process.stdout);
   },
   isTerminal: isatty(1),
-  readFile: (path) => readFileSync(path, "utf8"),
+  readFile: (path) => decodeText(readFileSync(path), `The file ${path}`),
   print: (line) => {
     writeText(process.stdout, `${line}\n`);
   },

@@ -241,6 +241,7 @@ function readReport(path: string, { readFile }: ProcessContext): NodeReport[] {
   try {
     text = readFile(path);
   } catch (error) {
+    if (error instanceof UsageError) throw error;
     throw new UsageError(`Can't read the report ${path}.`, { cause: error });
   }
   const nodeReports = parseNodeReports(text);

@@ -35,8 +35,8 @@ function world() {
   /** Swaps a link, as Kubernetes does. */
   const save = async (content: object | string | undefined, reads = 2): Promise<void> => {
     const target = `${path}.${++version}`;
-    if (content !== undefined)
-      writeFileSync(target, typeof content === "string" ? content : JSON.stringify(content));
+    const isRaw = typeof content === "string" || Buffer.isBuffer(content);
+    if (content !== undefined) writeFileSync(target, isRaw ? content : JSON.stringify(content));
     symlinkSync(target, `${path}.new`);
     renameSync(`${path}.new`, path);
     for (let count = 0; count < reads; count += 1) await watch.read();
@@ -57,11 +57,18 @@ test("new content counts once two reads agree, so half a file never does", async
   expect(told.mock.calls).toMatchObject([[{}, "access-replaced"]]);
 });
 
+test("a new file may be UTF-16 with a byte-order mark", async () => {
+  const { save, scopeOf } = world();
+  await save(Buffer.from(`\ufeff${JSON.stringify({ tokens: [...tokens, added] })}`, "utf16le"));
+  expect(await scopeOf(added.token)).toBeDefined();
+});
+
 test.each([
   ['needs a list under "tokens"', ""],
   ["doesn't exist", undefined],
   ["neither valid JSON nor YAML", `tokens: [{ token: ${added.token}`],
   ["unknown tag", `tokens: [{ name: a, right: admin, token: !ENV ${added.token} }]`],
+  ["Save the file as UTF-8", Buffer.from("tokens: [] # é", "latin1")],
   ["See line 2", "tokens:\n- name: a"],
   ["sets enforce: false", { tokens, enforce: false }],
   ["lacks the token that this server uses", { tokens: [{ ...added, right: "node" }] }],
