@@ -111,13 +111,9 @@ describe("a backup file", () => {
     expect(await read(bytes)).toEqual({ summary, batches: found });
   });
 
-  test.each([
-    [{}, 3],
-    [{ compact: true }, 4],
-    [{ tombstoneMs: 0 }, 4],
-  ])("of a log with the settings %j needs disk format %i", (settings, format) => {
-    const log = { name: "orders", retentionBytes: 0, retentionMs: 0, ...settings };
-    expect(encodeBackupDescription({ kind: "log", log }).readUInt16BE(2)).toBe(format);
+  test("of a log needs disk format 4, which has all settings of a log", () => {
+    const log = { name: "orders", retentionBytes: 0, retentionMs: 0 };
+    expect(encodeBackupDescription({ kind: "log", log }).readUInt16BE(2)).toBe(4);
   });
 
   test("keeps the name and the settings of its log", async () => {
