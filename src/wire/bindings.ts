@@ -124,7 +124,10 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
     [
       (found) => ({ log: logToWire(found), isConfirmed: found.isConfirmed }),
-      ({ log: found }) => logFromWire(found),
+      ({ log: found, isConfirmed }) => ({
+        ...logFromWire(found),
+        ...(isConfirmed === true && { isConfirmed }),
+      }),
     ],
   ),
   listLogs: bind(

@@ -152,9 +152,11 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(await typed.stream("a").read()).toMatchObject({ records: [{ data: 0 }], lastOffset: 1 });
     expect(await typed.stream("a").last()).toMatchObject({ data: 0 });
     expect(await offsets(typed.consume())).toEqual([0]);
-    const appendFirst = async (key: string) => typed.stream(key).append(1, { lastOffset: null });
-    await expect(appendFirst("a")).rejects.toHaveProperty("code", "key-changed");
-    expect(await appendFirst("b")).toMatchObject({ offset: 3 });
+    for (const key of ["a", "b"]) {
+      const first = typed.stream(key).append(1, { lastOffset: null });
+      await expect(first).rejects.toHaveProperty("code", "key-changed");
+    }
+    expect(await typed.stream("b").update(() => 1)).toMatchObject({ offset: 3 });
     expect(await typed.stream("a").update(() => 2)).toMatchObject({ offset: 4 });
   });
 

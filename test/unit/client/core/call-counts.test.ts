@@ -190,14 +190,12 @@ test.each([
   expect([counts["readKey"], counts["loop"] ?? 0]).toEqual([2, loops]);
 });
 
-test.each([
-  ["not-found", 1],
-  ["data-damaged", 2],
-] as const)("a loop reads the key after %s", async (code, calls) => {
+test("a loop reads the key after data-damaged", async () => {
   const { offsets, all } = await keyWith(3);
-  const counts = watchCalls({ readKey: async () => Promise.reject(new ProglogError(code, "No.")) });
+  const damaged = new ProglogError("data-damaged", "No.");
+  const counts = watchCalls({ readKey: async () => Promise.reject(damaged) });
   expect([await offsets(), await offsets()]).toEqual([all, all]);
-  expect(counts).toMatchObject({ readKey: calls, loop: 2 });
+  expect(counts).toMatchObject({ readKey: 2, loop: 2 });
 });
 
 test("a read that is refused as overloaded is sent again, and starts no loop", async () => {

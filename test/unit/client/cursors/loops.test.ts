@@ -195,11 +195,11 @@ describe.each(clientKinds)("over %s, a worker", (kind) => {
     const world = new CursorWorld();
     world.append("a", "b", "c");
     world.deleteCursor();
-    world.onChange = () => (world.startOffset = 2);
     world.troubles.push({ lateMs: 100 });
     const worker = world.worker(kind, undefined, false);
     await world.clock.advance(50);
     world.moveCursor(1);
+    world.startOffset = 2;
     await world.clock.advance(1000);
     expect([worker.offsets, worker.error?.code]).toEqual([[], "offset-trimmed"]);
     expect(world.cursor?.offset).toBe(1);

@@ -21,6 +21,7 @@ import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { problemAnswer } from "../../../../src/http/response/problem.js";
 import { cursorError } from "../../../../src/replica/refusals.js";
+import { isAtOldest } from "../../../../src/state-machine/cursors/shares.js";
 import { CursorTable } from "../../../../src/state-machine/cursors/table.js";
 import type { CursorChange } from "../../../../src/state-machine/cursors/table.js";
 import type { CursorRow } from "../../../../src/storage/checkpoint/rows.js";
@@ -169,7 +170,9 @@ export class CursorWorld {
     this.#apply({ type: "delete", cursor: this.#known().cursor });
   }
 
-  #describe({ cursor: id, offset, epoch, holder }: CursorRow): CursorDescription {
+  #describe(row: CursorRow): CursorDescription {
+    const { cursor: id, epoch, holder } = row;
+    const offset = isAtOldest(row) ? this.startOffset : row.offset;
     const lag = this.#web.log.length - offset;
     const shown = { log, name, id, offset, lag, epoch, movedAt: "" };
     return { ...shown, holder: holder === "" ? null : holder };
@@ -202,10 +205,10 @@ export class CursorWorld {
     this.onChange(request);
     const trouble = this.troubles.shift();
     if (trouble === "lost request") throw new Broken("The connection broke.");
-    const row = await this.#changed(request, signal);
+    const cursor = this.#describe(await this.#changed(request, signal));
     if (trouble === "lost answer") throw new Broken("The connection broke.");
     if (trouble !== undefined) await sleep(this.clock, trouble.lateMs, signal);
-    return this.#describe(row);
+    return cursor;
   }
 
   async #changed(request: CursorRequest, signal: AbortSignal): Promise<CursorRow> {

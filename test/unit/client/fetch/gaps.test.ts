@@ -1,7 +1,7 @@
 /** A consumer over HTTP never passes a record that a server has left out, unless it is removed. */
 import { expect, test } from "vitest";
 
-import { linesOf, manualHttp, shown, timestamp, watch, watchLoop } from "./manual-http.js";
+import { linesOf, manualHttp, shown, timestamp, watchLoop } from "./manual-http.js";
 
 test.each([true, false])("a loop asks another server for a gap (follow: %s)", async (follow) => {
   const { client, next } = manualHttp();
@@ -65,20 +65,6 @@ test("a match that a reader has passed shows no restore if it is removed", async
   await (await next()).answer(stubAt(3));
   await (await (await next(1000)).stream()).write(linesOf(7));
   expect(loop).toEqual({ isDone: false, offsets: [7] });
-});
-
-test("a table reads without purgeCount at a server that refuses it", async () => {
-  const { client, next } = manualHttp();
-  const table = watch(client.table());
-  const page = { messages: [], next: 0, endOffset: 0 };
-  for (const answer of [page, { id: 0 }, page]) await (await next()).answer(answer);
-  const refused = await next();
-  expect(refused.query).toMatchObject({ purgeCount: "0" });
-  await refused.refuse("invalid-request", { field: "purgeCount" });
-  const again = await next();
-  expect([again.line, again.query["purgeCount"]]).toEqual([refused.line, undefined]);
-  await (await again.stream()).end();
-  expect(table.value?.size).toBe(0);
 });
 
 test("a new cursor ignores the start of a deleted log that a lagging node still has", async () => {

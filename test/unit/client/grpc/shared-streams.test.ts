@@ -230,6 +230,7 @@ test("a producer ends only its own waits for copies, by a withdrawal or by leavi
   await turns();
   shares[1]?.stream.withdraw(2);
   shares[2]?.call.cancel();
+  await turns();
   const [, second, third, ...withdrawals] = calls[0]?.batches ?? [];
   expect(withdrawals).toMatchObject([
     { id: second?.id, isWithdrawn: true },
