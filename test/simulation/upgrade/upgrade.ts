@@ -90,7 +90,7 @@ export class Upgrade {
     const { nodes, plan } = this.#world;
     this.#world.inject("raise: only reserves left", "", "on all disks");
     for (const { disk } of nodes)
-      disk.capacityBytes = disk.fileSystem.usedBytes() + 0.9 * plan.options.diskFreeBytesMin;
+      disk.capacityBytes = disk.fileSystem.usedBytes() + plan.options.diskFreeBytesMin / 2;
   }
 
   #restart(node: SimulatedNode): void {
