@@ -6,7 +6,7 @@
  *
  * The leader has to judge whether the others would do better, and guess that silent voters are up.
  * So it steps down only for problems that it can also observe on the other voters: a full disk, and
- * entries that aren't being stored.
+ * one that stores no entries.
  */
 import { blockingVoters, isFull } from "./disk-space.js";
 import { isDiskStalled, isFailing, isLate, noteReplaced } from "./fitness.js";
@@ -59,11 +59,7 @@ function couldOthersServe(state: RaftState): boolean {
   const { voters } = state.configuration;
   if (isFull(state, state.id))
     return hasQuorum(voters, (id) => stores(state, id) && !isFull(state, id));
-  const isWaiting =
-    state.commitIndex < state.log.lastIndex &&
-    state.fitness !== "applying-stuck" &&
-    voters.some(({ id }) => state.isHeard(id) && isLate(state, id));
-  return (isDiskStalled(state) || isWaiting) && hasQuorum(voters, (id) => couldStore(state, id));
+  return isDiskStalled(state) && hasQuorum(voters, (id) => couldStore(state, id));
 }
 
 /**

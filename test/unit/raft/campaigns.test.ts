@@ -39,7 +39,8 @@ describe("the host is told", () => {
         core.propose(1);
         return Array.from({ length: 32 }, () => {
           const { lastIndex: index } = core.raft.status();
-          for (const from of core.others) core.appendAnswer({ from, index });
+          for (const from of core.others)
+            core.appendAnswer({ from, index, fitness: "reads-stuck" });
           return core.tick();
         }).flat();
       },

@@ -61,7 +61,7 @@ test.each([
 
 test.each([
   ["nobody notices the crash", [], "1"],
-  ["the other voter runs an older release", ["2"], "1"],
+  ["the other voter doesn't notice the crash", ["2"], "1"],
   ["the reports are about another node", ["2", "3"], "9"],
   ["only a learner notices the crash", ["9"], "1"],
 ])("the election comes at its usual time if %s", (_, ids, peer) => {

@@ -1,6 +1,7 @@
 /** Voters whose disks are full (rule R-E15). */
 import { expect, test } from "vitest";
 
+import type { Fitness } from "../../../src/raft/index.js";
 import { decodeMessage, encodeMessage } from "../../../src/rpc/peer/raft-codec.js";
 import { LoneCore, only, sent } from "./lone-core.js";
 
@@ -8,11 +9,17 @@ import { LoneCore, only, sent } from "./lone-core.js";
 type Spare = Record<string, number | "nothing said">;
 
 /** Ticks until the role changes, while the others answer that they have the log up to `index`. */
-function run(core: LoneCore, spare: Spare, ticks: number, index = () => 1) {
+function run(
+  core: LoneCore,
+  spare: Spare,
+  ticks: number,
+  index = () => 1,
+  fitness: Fitness = "fit",
+) {
   for (let tick = 0; tick < ticks; tick += 1) {
     for (const [from, bytes] of Object.entries(spare)) {
       const room = typeof bytes === "number" && { spareBytes: bytes };
-      core.appendAnswer({ from, index: index(), ...room });
+      core.appendAnswer({ from, index: index(), fitness, ...room });
     }
     const effects = core.tick();
     const [change] = only(effects, "stateChanged");
@@ -101,7 +108,7 @@ test.each<[Spare, string | undefined]>([
 ])("with %j to spare, a leader whose disk hangs hands over to %s", (spare, to) => {
   const core = waitingLeader();
   const lastIndex = () => core.raft.status().lastIndex;
-  expect(run(core, spare, 90, lastIndex)).toEqual({ cause: "disk-stalled", to });
+  expect(run(core, spare, 90, lastIndex, "reads-stuck")).toEqual({ cause: "disk-stalled", to });
 });
 
 test("a full voter campaigns an election timeout later than the others", () => {

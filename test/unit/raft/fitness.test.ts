@@ -282,11 +282,11 @@ describe("a leader", () => {
   test.each<[LoneCore["disk"], string]>([
     [{ isFull: true }, "follower"],
     [{ readTicks: 99 }, "leader"],
-  ])("with older voters and the disk %j becomes a %s", (disk, role) => {
+  ])("with unfit voters and the disk %j becomes a %s", (disk, role) => {
     const core = Object.assign(new LoneCore().lead(), { disk });
     for (let tick = 0; tick < 25; tick += 1) {
       const { lastIndex: index } = core.raft.status();
-      for (const from of core.others) core.appendAnswer({ from, index });
+      for (const from of core.others) core.appendAnswer({ from, index, fitness: "reads-stuck" });
       core.sync();
       core.tick();
     }
@@ -294,12 +294,16 @@ describe("a leader", () => {
   });
 });
 
-describe("a leader whose voters run an older release keeps leading", () => {
+describe("a leader whose voters are unfit keeps leading", () => {
   /** Ticks the leader. Its followers have stored the entries up to the index, by default all. */
-  function leadOlder(core: LoneCore, ticks: number, index?: number): void {
+  function leadUnfit(core: LoneCore, ticks: number, index?: number): void {
     for (let tick = 0; tick < ticks; tick += 1) {
       for (const from of core.others)
-        core.appendAnswer({ from, index: index ?? core.raft.status().lastIndex });
+        core.appendAnswer({
+          from,
+          index: index ?? core.raft.status().lastIndex,
+          fitness: "reads-stuck",
+        });
       core.sync();
       core.tick();
     }
@@ -307,16 +311,17 @@ describe("a leader whose voters run an older release keeps leading", () => {
 
   test("if its disk is full, but they store nothing", () => {
     const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
-    leadOlder(core, 50, 1);
+    leadUnfit(core, 50, 1);
     expect(core.raft.role).toBe("leader");
   });
 
   test("if they only look better now and then", () => {
     const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
-    leadOlder(core, 15);
-    for (const from of core.others) core.appendAnswer({ from, index: 2, spareBytes: 0 });
+    leadUnfit(core, 15);
+    for (const from of core.others)
+      core.appendAnswer({ from, index: 2, spareBytes: 0, fitness: "disk-full" });
     core.tick();
-    leadOlder(core, 15);
+    leadUnfit(core, 15);
     expect(core.raft.role).toBe("leader");
   });
 
@@ -325,7 +330,7 @@ describe("a leader whose voters run an older release keeps leading", () => {
     core.propose(1);
     core.sync();
     for (let round = 0; round < 10; round += 1) {
-      leadOlder(core, 5, 1);
+      leadUnfit(core, 5, 1);
       for (const peer of core.others) core.step({ type: "unreachable", peer });
     }
     expect(core.raft.status()).toMatchObject({ role: "leader", fitness: "applying-stuck" });

@@ -68,7 +68,11 @@ describe("a read from disk for a slow follower", () => {
     const core = loading();
     core.propose(1);
     const effects = Array.from({ length: 32 }, () => [
-      ...core.appendAnswer({ from: "2", index: core.raft.status().lastIndex }),
+      ...core.appendAnswer({
+        from: "2",
+        index: core.raft.status().lastIndex,
+        fitness: "reads-stuck",
+      }),
       // It has advanced since it lost entries, so only the read excuses it.
       ...core.appendAnswer({ from: "3", index: 2 }),
       ...core.tick(),

@@ -87,12 +87,17 @@ test("forgets a handover that has helped", () => {
   expect(toldCount(core)).toBeUndefined();
 });
 
-test("the backoff after slow leaders doesn't delay stepping down for lost entries", () => {
+test("the backoff after slow leaders doesn't delay a failing leader's call for another", () => {
   const core = new LoneCore(options).lead();
   core.voteAnswer({ granted: false, slowLeaders: 3 });
   core.propose(1);
+  core.sync();
   for (const peer of core.others) core.step({ type: "unreachable", peer });
-  expect(reign(core)).toMatchObject({ ticks: 31, cause: "entries-stalled" });
+  const effects = Array.from({ length: 12 }, () => {
+    for (const from of core.others) core.appendAnswer({ from, index: 1 });
+    return core.tick();
+  });
+  expect(sent(effects.flat(), "appendRequest").at(-1)).toMatchObject({ isFailing: true });
 });
 
 test("repeats the handover if a member still follows it an election timeout later", () => {

@@ -4,11 +4,14 @@ import { expect, test } from "vitest";
 import type { Effect } from "../../../src/raft/index.js";
 import { LoneCore, only, sent } from "./lone-core.js";
 
+/** Unfit followers don't replace a failing leader, so it has to step down by itself. */
+const fitness = "reads-stuck";
+
 /** Ticks while the followers answer with this index. */
 function run(core: LoneCore, ticks: number, index: number): Effect[] {
   return Array.from({ length: ticks }, () => [
     ...core.tick(),
-    ...core.others.flatMap((from) => core.appendAnswer({ from, index })),
+    ...core.others.flatMap((from) => core.appendAnswer({ from, index, fitness })),
   ]).flat();
 }
 
@@ -54,7 +57,7 @@ test("the leader hands over if its disk hangs, and it hears only one follower", 
   core.propose(1);
   const effects = Array.from({ length: 33 }, () => [
     ...core.tick(),
-    ...core.appendAnswer({ from: "3", index: core.raft.status().lastIndex }),
+    ...core.appendAnswer({ from: "3", index: core.raft.status().lastIndex, fitness }),
   ]);
   expect(sent(effects.flat(), "timeoutNow")).toMatchObject([{ to: "3" }]);
 });

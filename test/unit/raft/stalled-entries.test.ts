@@ -1,22 +1,22 @@
 /**
- * A leader whose heartbeats arrive, while its entries don't (rule R-E13). Its followers run a
- * release before 0.9.0, so it has to step down by itself.
+ * A leader whose heartbeats arrive, while its entries don't (rule R-E13). It says that it's failing,
+ * which lets its followers replace it (fitness.test.ts).
  */
 import { expect, test } from "vitest";
 
-import { LoneCore, only } from "./lone-core.js";
+import type { Effect } from "../../../src/raft/index.js";
+import { LoneCore, sent } from "./lone-core.js";
 
 const electionTicks = 10;
 
-/** Ticks while both followers answer with this index. @returns The ticks until a step down. */
-function ticksAsLeader(core: LoneCore, index: (tick: number) => number, ticksMax = 1000): number {
-  for (let tick = 1; tick <= ticksMax; tick += 1) {
-    const [change] = only(core.tick(), "stateChanged");
-    if (change !== undefined) {
-      expect(change.cause).toBe("entries-stalled");
-      return tick;
-    }
-    for (const from of core.others) core.appendAnswer({ from, index: index(tick) });
+const saysFailing = (effects: readonly Effect[]): boolean =>
+  sent(effects, "appendRequest").some((message) => "isFailing" in message);
+
+/** Ticks while both followers answer with this index. @returns The ticks until the leader fails. */
+function ticksUntilFailing(core: LoneCore, index: (tick: number) => number): number {
+  for (let tick = 1; tick <= 1000; tick += 1) {
+    if (saysFailing(core.tick())) return tick;
+    for (const from of core.others) core.appendAnswer({ from, index: index(tick), fitness: "fit" });
   }
   return Infinity;
 }
@@ -35,51 +35,35 @@ function loseEntries(core: LoneCore): LoneCore {
 }
 
 test("doesn't treat entries as stalled if the followers are only slow", () => {
-  expect(ticksAsLeader(withProposals(1), () => 1)).toBe(Infinity);
+  expect(ticksUntilFailing(withProposals(1), () => 1)).toBe(Infinity);
 });
 
-test("steps down after three election timeouts, and doesn't campaign for a while", () => {
+test("is failing if its entries get lost for an election timeout", () => {
   const core = loseEntries(withProposals(1));
-  expect(ticksAsLeader(core, () => 1)).toBe(3 * electionTicks + 2);
-  core.tick(5 * electionTicks - 1);
-  expect(core.raft.role).toBe("follower");
-  core.tick(2 * electionTicks + 1);
-  expect(core.raft.role).toBe("preCandidate");
-});
-
-test("keeps the lead while the followers store entries, however slowly", () => {
-  const core = withProposals(30);
-  expect(ticksAsLeader(core, (tick) => 1 + Math.floor(tick / (4 * electionTicks)))).toBe(Infinity);
-});
-
-test("keeps the lead while there is nothing to store", () => {
-  expect(ticksAsLeader(withProposals(0), () => 1)).toBe(Infinity);
-});
-
-test("keeps the lead if the entries reach a quorum", () => {
-  const core = withProposals(1);
-  for (let tick = 0; tick < 20 * electionTicks; tick += 1) {
-    core.tick();
-    core.others.forEach((from, at) => core.appendAnswer({ from, index: at === 0 ? 2 : 1 }));
-  }
+  expect(ticksUntilFailing(core, () => 1)).toBe(electionTicks + 1);
   expect(core.raft.role).toBe("leader");
 });
 
-test.each([
-  [5, 5],
-  [101, 3],
-])("if it leads again after %i timeouts, it waits for %i", (pause, timeouts) => {
-  const core = loseEntries(withProposals(1));
-  ticksAsLeader(core, () => 1);
-  core.tick(pause * electionTicks);
-  core.lead();
-  core.propose(2);
-  core.sync();
-  const held = core.raft.status().lastIndex - 1;
-  expect(ticksAsLeader(loseEntries(core), () => held)).toBe(timeouts * electionTicks + 2);
+test("isn't failing while the followers store entries, however slowly", () => {
+  const core = withProposals(30);
+  expect(ticksUntilFailing(core, (tick) => 1 + Math.floor(tick / (4 * electionTicks)))).toBe(
+    Infinity,
+  );
 });
 
-test("steps down even if the other follower waits for a snapshot", () => {
+test("isn't failing while there is nothing to store", () => {
+  expect(ticksUntilFailing(withProposals(0), () => 1)).toBe(Infinity);
+});
+
+test("isn't failing if the entries reach a quorum", () => {
+  const core = loseEntries(withProposals(1));
+  for (let tick = 0; tick < 20 * electionTicks; tick += 1) {
+    expect(saysFailing(core.tick())).toBe(false);
+    core.others.forEach((from, at) => core.appendAnswer({ from, index: at === 0 ? 2 : 1 }));
+  }
+});
+
+test("is failing even if the other follower waits for a snapshot", () => {
   const core = new LoneCore().win();
   core.appendAnswer({ from: "2", index: 1 });
   core.step({ type: "applied", index: 1 });
@@ -87,19 +71,20 @@ test("steps down even if the other follower waits for a snapshot", () => {
   core.propose(1);
   core.sync();
   loseEntries(core);
-  const tick = (): void => {
-    core.tick();
+  const tick = (): Effect[] => {
+    const effects = core.tick();
     core.appendAnswer({ from: "2", index: 1 });
     core.appendAnswer({ from: "3", index: 0 });
+    return effects;
   };
   for (let count = 0; count < 3 * electionTicks; count += 1) tick();
   expect(core.raft.status().followers[1]).toMatchObject({ state: "snapshot" });
-  for (let count = 0; count < 3 * electionTicks; count += 1) tick();
-  expect(core.raft.role).toBe("follower");
+  expect(saysFailing(Array.from({ length: electionTicks }, tick).flat())).toBe(true);
 });
 
-test("steps down with a hung disk if the only voter on an older release is silent", () => {
+test("steps down with a hung disk if its only unfit voter has fallen silent", () => {
   const core = new LoneCore().lead();
+  core.appendAnswer({ from: "3", index: 1, fitness: "reads-stuck" });
   core.propose(1);
   for (let tick = 0; tick < 4 * electionTicks; tick += 1) {
     core.appendAnswer({ from: "2", index: core.raft.status().lastIndex, fitness: "fit" });
