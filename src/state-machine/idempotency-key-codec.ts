@@ -1,5 +1,6 @@
 /**
- * Encodes the appends in a page of idempotency keys as text (docs/internals/formats.md#format-8).
+ * Encodes the appends in a page of idempotency keys as text
+ * (docs/internals/formats.md#idempotency-keys).
  *
  * Each append is written as its difference from the one before it, so most take a few characters.
  * The size of this text decides how long a snapshot takes.

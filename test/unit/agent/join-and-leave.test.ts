@@ -303,8 +303,7 @@ test("voters are spread over the zones, and then don't change any more", async (
     const { members } = coreOf(node).cluster.localStatus();
     expect(members.map(({ tags }) => tags?.["zone"]).sort()).toEqual(["a", "a", "b", "c"]);
   }
-  // Tags never reach the log, because release 0.1.0 must be able to read the log and doesn't know
-  // tags.
+  // Tags never reach the log.
   const { voters, learners } = configuration();
   const keys = new Set([...voters, ...learners].flatMap((member) => Object.keys(member)));
   expect([...keys]).toEqual(["id", "name", "rpcAddr", "httpAddr"]);

@@ -119,15 +119,11 @@ test.each([[[1, 2, 3]], [[2, 3, 3]]])(
   },
 );
 
-test("nothing is compressed without the option, or before disk format 4", async () => {
-  const plain = await start({}, 1);
-  const older = await start({ compress: true }, 1);
-  vi.spyOn(coreOf(older.node).replica.formats, "applied", "get").mockReturnValue(3);
-  for (const { cluster, client, node } of [plain, older]) {
-    await fill(client.log("default"), 5);
-    await cluster.advance(30_000);
-    expect(smallFiles(node)).toEqual([false, false]);
-  }
+test("nothing is compressed without the option", async () => {
+  const { cluster, client, node } = await start({}, 1);
+  await fill(client.log("default"), 5);
+  await cluster.advance(30_000);
+  expect(smallFiles(node)).toEqual([false, false]);
 });
 
 test("a damaged segment without another copy stays as it is, and holds up no other", async () => {

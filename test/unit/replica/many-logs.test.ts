@@ -18,7 +18,6 @@ afterEach(async () => {
 async function createLogs(leader: Replica, count: number): Promise<number[]> {
   const numbers = Array.from({ length: count }, (_, at) => at + 1);
   const retention = { retentionBytes: 0, retentionMs: 0 };
-  for (const member of net.members) leader.hearAddress({ ...member, format: 2 });
   await leader.changeLogs({ create: numbers.map((log) => ({ name: String(log), ...retention })) });
   return numbers;
 }

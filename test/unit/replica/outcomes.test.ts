@@ -261,7 +261,6 @@ test("a follower with a full disk holds up nobody, and catches up when there is 
 test("a new leader keeps an append's since, although it hasn't applied the format yet", async () => {
   net = new ReplicaNet(1, 43, { producers: { named: 1, clients: 1, keys: 1 } });
   const first = await net.startVoters();
-  await first.formats.raise();
   const records = encodeRecords([{ value: Buffer.from("x") }]);
   const send = async (replica: Replica, id: string): Promise<unknown> => {
     const limits = { recordBytesMax: 100, appendBytesMax: 100, requestTimeoutMs: 5000 };
@@ -276,7 +275,7 @@ test("a new leader keeps an append's since, although it hasn't applied the forma
     const end = again.onChange(() => {
       if (!again.isLeader) return;
       end();
-      expect(again.formats.applied).toBe(1);
+      expect(again.state.format).toBe(1);
       resolve(send(again, "p/a"));
     });
   });

@@ -117,6 +117,8 @@ interface Host {
 }
 
 export class ReplicaNet {
+  /** The disk format that a node founds the cluster with, and raises an older one to. */
+  format = 11;
   readonly members: Member[] = [];
   readonly #hosts = new Map<string, Host>();
   readonly #random: Random;
@@ -167,7 +169,7 @@ export class ReplicaNet {
     const host = this.#host(id);
     const member = this.members.find((candidate) => candidate.id === id);
     if (member === undefined) throw new Error(`no member ${id}`);
-    const settings = { clusterId: "c1", segmentBytes: this.segmentBytes };
+    const settings = { clusterId: "c1", segmentBytes: this.segmentBytes, format: this.format };
     const isFounder = id === this.members[0]?.id;
     const replica = await openReplica({
       nodeId: id,
@@ -182,7 +184,7 @@ export class ReplicaNet {
       raftOptions: raftDefaults,
       raftLogOptions: { ...raftLogDefaults, fileBytes: 256 * 1024 },
       commitLogOptions: { ...commitLogDefaults, tailCacheBytes: 64 * 1024 },
-      options: this.#options,
+      options: { ...this.#options, formatMin: this.format },
       ...(isFounder ? { founding: { settings, member } } : {}),
     });
     host.replica = replica;
@@ -301,7 +303,7 @@ export class ReplicaNet {
   async leader(): Promise<Replica> {
     return until(() => {
       for (const { replica } of this.#hosts.values()) {
-        if (replica?.status().isReady === true) return replica;
+        if (replica?.status().isReady === true && !replica.formats.isPending) return replica;
       }
       return undefined;
     });

@@ -538,6 +538,22 @@ describe("a backup of a cluster", () => {
     ]);
   });
 
+  test("isn't sent to a command before the last release, which is told to upgrade", async () => {
+    const started = await source();
+    const pieces: Buffer[] = [];
+    const send = async (format: number): Promise<void> =>
+      settled(
+        started,
+        backupsOf(started).send(async (bytes) => void pieces.push(bytes), format),
+      );
+    const message: unknown = expect.stringContaining("Upgrade it");
+    for (const format of [0, 10])
+      await expect(send(format)).rejects.toMatchObject({ code: "unsafe-change", message });
+    expect(pieces).toEqual([]);
+    await send(11);
+    expect(pieces).not.toEqual([]);
+  });
+
   test("leaves nothing if it is cut short or damaged, and can't go into one log", async () => {
     const backup = await saved(await source());
     const damaged = Buffer.from(backup).fill(7, 5 * mebibyte, 5 * mebibyte + 8);

@@ -29,6 +29,11 @@ export function memberOf(id: string, fields: Partial<Member> = {}): Member {
   return { id, name: id, rpcAddr: `${id}:1`, httpAddr: `${id}:2`, ...fields };
 }
 
+/** A member as it introduces itself when it joins. */
+export function newcomerOf(member: Member): NodeInfo {
+  return { ...member, format: 11 };
+}
+
 type Surroundings = Pick<ClusterParts, "self" | "clock" | "clusterId"> &
   Partial<Pick<ClusterParts, "hearForming" | "history">> & {
     /** The calls to other nodes that the test expects. */
@@ -93,7 +98,7 @@ export class ClusterWorld {
   hasQuorum = true;
   isDiskLow = false;
   /** The disk format that members have to know. */
-  format = 1;
+  format = 11;
   readonly lag = { entries: 0, ms: 0 };
   readonly matched = new Map<string, number>();
   /** The members that lack entries which they had confirmed. */

@@ -1,4 +1,4 @@
-/** A node takes no messages from a peer that doesn't know the disk format of its cluster. */
+/** A node takes no messages from a peer that runs a release before the last one. */
 import { randomUUID } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -11,7 +11,7 @@ import { startNode } from "../../../../src/index.js";
 import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
 import { unpackFormat } from "../../../formats/packed.js";
 
-test("a peer of format 2 is accepted until the format is raised, and is then told why not", async () => {
+test("an older peer is refused, and is told the upgrade step", async () => {
   const directory = await mkdtemp(join(tmpdir(), "proglog-older-peer-"));
   onTestFinished(async () => rm(directory, { recursive: true, force: true }));
   unpackFormat(2, directory);
@@ -20,7 +20,7 @@ test("a peer of format 2 is accepted until the format is raised, and is then tol
   onTestFinished(async () => node.close());
 
   /** Connects as a peer that knows this format, and returns the first thing that the peer logs. */
-  async function connect(format: number): Promise<object> {
+  async function connect(format: number | undefined): Promise<object> {
     const self = { id: randomUUID(), name: "n2", rpcAddr: "127.0.0.1:1", httpAddr: "", format };
     const events: object[] = [];
     const log = (fields: object, event: string): void => void events.push({ ...fields, event });
@@ -38,18 +38,8 @@ test("a peer of format 2 is accepted until the format is raised, and is then tol
     return events[0] ?? {};
   }
 
-  await node.client.endOffset();
-  expect(await connect(2)).toMatchObject({ event: "peer-stream-up" });
-  await node.client.createLog("raises-the-format");
-  const reason: unknown = expect.stringContaining("disk format 11");
-  expect(await connect(2)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(3)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(4)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(5)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(6)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(7)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(8)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(9)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(10)).toMatchObject({ event: "peer-stream-down", reason });
+  const reason: unknown = expect.stringMatching(/n2 runs a release before 0.12.0.*Stop all such/);
+  for (const format of [undefined, 2, 10])
+    expect(await connect(format)).toMatchObject({ event: "peer-stream-down", reason });
   expect(await connect(11)).toMatchObject({ event: "peer-stream-up" });
 });

@@ -54,6 +54,7 @@ function rawStream(to: Node, fields: Record<string, string> = {}): RawStream {
     "proglog-from-name": "raw",
     "proglog-from-rpc-addr": "127.0.0.1:1",
     "proglog-from-http-addr": "127.0.0.1:2",
+    "proglog-from-format": "11",
     "proglog-to": to.id,
     "proglog-lane": "control",
     ...fields,
@@ -191,13 +192,13 @@ describe("handshake", () => {
     const [a, b] = [await node({ tags }), await node()];
     a.transport.setPeers([b.member]);
     await until(net, () => b.addresses.length === 2, "both lanes are greeted");
-    const heard = { ...a.member, format: 1, kafkaAddr: "", leaderZone: "", options: {} };
+    const heard = { ...a.member, kafkaAddr: "", leaderZone: "", options: {} };
     expect(b.addresses).toEqual([heard, heard]);
     expect(b.addresses[0]).toMatchObject({ tags });
   });
 
   test.each([
-    ["of release 0.1.0, which sends no tags", {}],
+    ["without tags", {}],
     ["with tags in an unknown form", { "proglog-from-tags": "zone=eu 1" }],
   ])("accepts a caller %s", async (_, fields) => {
     const to = await node();

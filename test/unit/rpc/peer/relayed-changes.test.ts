@@ -1,10 +1,8 @@
 /** A node or gateway passes on a change only if the leader can keep it from arriving too late. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import { Tickets } from "../../../../src/service/tickets.js";
 import { startLoopback } from "../loopback.js";
 
 async function start() {
@@ -23,23 +21,6 @@ test("a ticket reaches the leader", async () => {
     code: "ticket-outdated",
   });
   expect(change).toHaveBeenCalledOnce();
-});
-
-test("a change with a ticket isn't sent to a leader that would ignore the ticket", async () => {
-  const { address, calls, change } = await start();
-  const take = vi.spyOn(Tickets.prototype, "take").mockImplementation(() => {
-    throw new ProglogError("not-found", "There is no such method.");
-  });
-  onTestFinished(() => take.mockRestore());
-  await expect(calls.call(address, "demoteMember", { id: "b", ticket: "1" })).rejects.toMatchObject(
-    {
-      code: "unsafe-change",
-      outcome: "not_applied",
-      retryable: false,
-      fields: { field: "ticket" },
-    },
-  );
-  expect(change).not.toHaveBeenCalled();
 });
 
 test("a change without a ticket isn't sent if its caller turns out to have gone", async () => {

@@ -9,7 +9,7 @@ import type { Member } from "../../../../src/raft/index.js";
 import type { Cluster } from "../../../../src/service/cluster/cluster.js";
 import { ReplicaNet, until } from "../../replica/replica-net.js";
 import { answering } from "../calls.js";
-import { ClusterWorld, clusterOn, memberOf } from "../cluster-world.js";
+import { ClusterWorld, clusterOn, memberOf, newcomerOf } from "../cluster-world.js";
 
 /** A cluster of one node, and two nodes that answer but aren't members. */
 interface Tried {
@@ -42,7 +42,10 @@ async function openReplicas(): Promise<Tried> {
       lastContact: () => systemClock.now(),
       clusterId: () => (replica.status().configuration.voters.length === 0 ? null : "c1"),
       peers: {
-        identify: async (rpcAddr) => Promise.resolve(at(rpcAddr).identify()),
+        identify: async (rpcAddr) => {
+          const { clusterId, member } = at(rpcAddr).identify();
+          return Promise.resolve({ clusterId, member: newcomerOf(member) });
+        },
         call: answering({
           status: async (_, rpcAddr) => Promise.resolve(at(rpcAddr).localStatus()),
           explain: async (_, rpcAddr) => at(rpcAddr).localExplanation(),
@@ -61,7 +64,8 @@ async function openWorld(): Promise<Tried> {
   const { cluster, self } = world;
   const others = [memberOf("x"), memberOf("y")] as const;
   world.voters = [self];
-  for (const member of others) world.nodes.set(member.rpcAddr, { clusterId: null, member });
+  for (const member of others)
+    world.nodes.set(member.rpcAddr, { clusterId: null, member: newcomerOf(member) });
   return Promise.resolve({ cluster, self, others });
 }
 
@@ -97,7 +101,7 @@ describe.each(openings)("%s", (_, open) => {
     const { cluster, self, others } = await open();
     const [other] = others;
     const add = { type: "add", rpcAddr: other.rpcAddr } as const;
-    expect(await cluster.change(add)).toEqual(other);
+    expect(await cluster.change(add)).toEqual(newcomerOf(other));
     const members = [
       [self.id, "leader", true],
       [other.id, "learner", false],

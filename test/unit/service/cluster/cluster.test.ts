@@ -6,14 +6,14 @@ import { describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import { settled } from "../../storage/simulated.js";
-import { ClusterWorld, memberOf } from "../cluster-world.js";
+import { ClusterWorld, memberOf, newcomerOf } from "../cluster-world.js";
 
 const pending = new ProglogError("unsafe-change", "Another change is under way.");
 
 describe("a node that asks for membership", () => {
   test("is added once it answers at its address", async () => {
     const world = new ClusterWorld();
-    const member = memberOf("d");
+    const member = newcomerOf(memberOf("d"));
     const request = { clusterId: null, member, wasMember: false };
     const unreachable = { code: "member-unreachable" };
     await expect(world.cluster.join(request)).rejects.toMatchObject(unreachable);
@@ -31,7 +31,7 @@ describe("a node that asks for membership", () => {
     const world = new ClusterWorld();
     const [self = expect.unreachable()] = world.voters;
     Object.assign(world.voters, [{ ...self, rpcAddr: "" }]);
-    const member = memberOf("d");
+    const member = newcomerOf(memberOf("d"));
     world.nodes.set(member.rpcAddr, { clusterId: null, member });
     await world.cluster.join({ clusterId: null, member, wasMember: false });
     expect(world.changes).toMatchObject([{ type: "update", member: self }, { type: "addLearner" }]);
@@ -39,23 +39,29 @@ describe("a node that asks for membership", () => {
 
   test("shows its tags before it connects", async () => {
     const world = new ClusterWorld();
-    const member = { ...memberOf("d"), tags: { zone: "x" } };
+    const member = { ...newcomerOf(memberOf("d")), tags: { zone: "x" } };
     world.nodes.set(member.rpcAddr, { clusterId: null, member });
     await world.cluster.join({ clusterId: null, member, wasMember: false });
     expect(world.cluster.tagsOf("d")).toEqual({ zone: "x" });
   });
 
-  test("is refused while it runs a release that doesn't know the cluster's named logs", async () => {
+  test.each([
+    [undefined, 11, "before 0.12.0.*Stop all such nodes"],
+    [10, 1, "before 0.12.0.*Stop all such nodes"],
+    [11, 12, "without disk format 12.*Upgrade it"],
+  ])("is refused if it knows format %s, and the cluster has %i", async (format, used, message) => {
     const world = new ClusterWorld();
-    const member = memberOf("d");
+    const member = { ...memberOf("d"), format };
     const request = { clusterId: null, member, wasMember: false };
     world.nodes.set(member.rpcAddr, { clusterId: null, member });
-    world.format = 2;
-    const refusal = { code: "unsafe-change", retryable: false };
-    await expect(world.cluster.join(request)).rejects.toMatchObject(refusal);
+    world.format = used;
+    await expect(world.cluster.join(request)).rejects.toMatchObject({
+      code: "unsafe-change",
+      retryable: false,
+      message: expect.stringMatching(message) as unknown,
+    });
     expect(world.changes).toEqual([]);
-    const upgraded = { ...member, format: 2 };
-    await world.cluster.join({ ...request, member: upgraded });
+    await world.cluster.join({ ...request, member: { ...member, format: 12 } });
     expect(world.changes).toMatchObject([{ type: "addLearner" }]);
   });
 
@@ -192,8 +198,9 @@ describe("a change", () => {
     world.run(memberOf("d"));
     const adding = world.cluster.change({ type: "add", rpcAddr: "d:1" });
     await expect(adding).rejects.toMatchObject({ code: "member-removed" });
-    world.nodes.set("e:1", { clusterId: null, member: memberOf("e") });
-    expect(await world.cluster.change({ type: "add", rpcAddr: "e:1" })).toEqual(memberOf("e"));
+    const member = newcomerOf(memberOf("e"));
+    world.nodes.set("e:1", { clusterId: null, member });
+    expect(await world.cluster.change({ type: "add", rpcAddr: "e:1" })).toEqual(member);
   });
 });
 
@@ -352,7 +359,6 @@ describe("a node's state", () => {
     const members = [{ id: "b" }, { id: "c", tags: { zone: "y" } }];
     const status = { node, appliedIndex: 99, startOffset: 0, endOffset: 99, term: 7, members };
     world.askStatus = async () => Promise.resolve(status);
-    // A leader of release 0.1.0 doesn't know any tags.
     for (const id of ["b", "c"]) world.heard.set(id, { ...memberOf(id), tags: { zone: "x" } });
     expect(await world.cluster.status()).toEqual({
       node: { id: "a", name: "a" },
@@ -361,7 +367,7 @@ describe("a node's state", () => {
       endOffset: 8,
       term: 7,
       source: "leader",
-      members: [{ id: "b", tags: { zone: "x" } }, members[1]],
+      members,
     });
   });
 
