@@ -153,7 +153,7 @@ function joinAnswer(joined: Joined, version: number): ValueOf<typeof joinRespons
   const { formerLeaderId, ...rest } = joined;
   const answer = { ...rest, errorCode: codes.none, skipsAssignment: formerLeaderId !== undefined };
   if (formerLeaderId === undefined || version >= 9) return answer;
-  // An older client skips the assignment only if it believes that somebody else leads.
+  // Before version 9, a client skips the assignment only if it believes that somebody else leads.
   return { ...answer, leaderId: formerLeaderId, members: [] };
 }
 

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { codeIn, rowsUnder } from "../docs/tables.js";
 import { findForbiddenImports, findCycles, findFeatureImports, layers } from "./layers.js";
+import { findOldReleases } from "./old-releases.js";
 import { filesUnder, read } from "./tree.js";
 
 const files = filesUnder("src")
@@ -18,6 +19,10 @@ describe("src", () => {
     const allowed = read("test/repo/tidy/feature-imports.txt").match(/^src.*/gm);
     const advice = "Move new code into its feature's folder, and delete what is no longer imported";
     expect(findFeatureImports(files).sort(), advice).toEqual(allowed);
+  });
+
+  test("knows older releases and formats only where it reads or writes stored data", () => {
+    expect(findOldReleases(files)).toEqual([]);
   });
 
   test("has no import cycles", () => {
@@ -65,6 +70,19 @@ describe("the check", () => {
     const core = { path: "src/http/a.ts", text: 'import "./queues/b.js"; import "./keys.js";' };
     const feature = { path: "src/http/queues/b.ts", text: 'import "../keys/c.js";' };
     expect(findFeatureImports([core, feature])).toEqual(["src/http/a.ts: queues"]);
+  });
+
+  test.each([
+    ["src/service/a.ts", "if (format >= formatFor.holes) return;", 1],
+    ["src/kafka/a.ts", "// Release 0.3.0 ignores this.", 1],
+    ["src/client/a.ts", "// A node before 0.11.0 refuses it.", 1],
+    ["src/http/a.ts", "/** It needs disk\n * format 10. */", 1],
+    ["src/gateway/a.ts", "// An older server drops the field.", 1],
+    ["src/service/a.ts", "if (replica.state.format < 4) return;", 1],
+    ["src/http/a.ts", '// 0.12.0 has format 11, and listens on "127.0.0.1" or "0.0.0.0".', 0],
+    ["src/storage/a.ts", "if (format >= formatFor.holes) return; // Release 0.3.0", 0],
+  ])("finds old releases in %s with %j: %i", (path, text, count) => {
+    expect(findOldReleases([{ path, text }])).toHaveLength(count);
   });
 
   test("rejects a module without a layer", () => {
