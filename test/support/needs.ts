@@ -18,6 +18,7 @@ export const needs = {
   conda: "current Kafka clients for Python, from conda-forge",
   garage: "the S3 server Garage, from conda-forge",
   grpc: "protoc, and Debian's gRPC packages for Python",
+  history: "a clone with the commit of the last release",
   nginx: "nginx",
   openssl: "the command openssl",
   prometheus: "Prometheus, and promtool",

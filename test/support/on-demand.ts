@@ -18,7 +18,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
-const userCache = process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache");
+export const userCache = process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache");
 
 /**
  * Installs the packages of a folder, unless the cache has them.
@@ -57,7 +57,12 @@ export async function installIfOnline(source: string): Promise<string | undefine
   try {
     return await installOnDemand(source);
   } catch (error) {
-    if (!/\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/.test(String(error))) throw error;
+    if (!isOffline(error)) throw error;
     return undefined;
   }
+}
+
+/** True if npm has failed because it reached no registry. */
+export function isOffline(error: unknown): boolean {
+  return /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/.test(String(error));
 }

@@ -148,7 +148,7 @@ export class NodeProcess {
   readonly dataDir: string;
   readonly logPath: string;
   readonly args: readonly string[];
-  readonly #launch: Launch;
+  #launch: Launch;
   #run: Run | undefined;
   #isStopped = false;
 
@@ -196,6 +196,11 @@ export class NodeProcess {
     const args = [...this.args, ...flags];
     const env = { ...thriftyOptions(args), ...this.#launch.env };
     this.#run = new Run(args, this.logPath, { ...this.#launch, env });
+  }
+
+  /** From its next start on, the node runs this built checkout. Default: this one. */
+  install(checkout: string | undefined): void {
+    this.#launch = { ...this.#launch, checkout };
   }
 
   async kill9(): Promise<Exit> {
