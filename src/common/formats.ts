@@ -54,8 +54,6 @@ export const formatFor = {
   jobOutcomes: 5,
   atomicAppends: 5,
   queueEvents: 7,
-  cursorTerms: 3,
-  chainedAppends: 7,
   /** A million idempotency keys are remembered, as digests. */
   keyPages: 8,
   /** A new index by key has whole keys of up to 254 bytes. */

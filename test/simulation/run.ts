@@ -40,6 +40,10 @@ import { Trace } from "./trace.js";
 import { Upgrade } from "./upgrade/upgrade.js";
 import { Violation, World } from "./world.js";
 
+/** The first disk formats that can store chained appends, and the leases of claims. */
+const chainsFormat = 7;
+const claimsFormat = 3;
+
 export interface RunOptions extends SeedRun {
   /** Ends the run after this step, before anything is healed. */
   readonly until?: number;
@@ -347,7 +351,7 @@ class Run {
       } else {
         this.#programs.push(program);
         if (kind === "read") this.#watch(program.read());
-        else this.#startFrom(formatFor.chainedAppends, () => this.#watch(program.write()));
+        else this.#startFrom(chainsFormat, () => this.#watch(program.write()));
       }
     }
     this.#startFrom(formatFor.logs, () => this.#startLogs());
@@ -364,7 +368,7 @@ class Run {
     if (pipeWorkers > 0) {
       const pipe = new SimulatedPipe(this.#world, pipeWorkers, isPipeExclusive);
       this.#pipe = pipe;
-      this.#startFrom(formatFor.cursorTerms, () => this.#watch(pipe.work()));
+      this.#startFrom(claimsFormat, () => this.#watch(pipe.work()));
     }
     if (clerks === 0) return;
     this.#shop = new KeyUpdaters(this.#world, clerks);

@@ -18,7 +18,7 @@ const shownLogsMax = 20;
 /** Describes one directory. */
 export function nodeReportLines(report: NodeReport): string[] {
   const { directory, nodeId, name, clusterId, role, term, voters, learners, damage } = report;
-  const { lastIndex, lastTerm, commitIndex, logs = [] } = report;
+  const { lastIndex, lastTerm, commitIndex, logs } = report;
   const names = (members: NodeReport["voters"]): string =>
     members.length === 0 ? "none" : members.map((member) => member.name).join(", ");
   const place = role === "none" ? "not a member of its cluster" : `a ${role}`;
@@ -71,7 +71,7 @@ function hasRaftDamage({ damage }: NodeReport): boolean {
   return damage.some(({ file }) => /^raft\b/.test(file));
 }
 
-function entryLines(what: string, dropped: DroppedEntries, { logs = [] }: NodeReport): string[] {
+function entryLines(what: string, dropped: DroppedEntries, { logs }: NodeReport): string[] {
   const { erasureCount, unreadableCount } = dropped;
   const kinds = Object.entries(dropped.kinds).map(([kind, count]) => `${count} of kind ${kind}`);
   const names = new Map(logs.map(({ id, name }) => [id, name])).set(0, "default");
@@ -162,7 +162,7 @@ export function backupLines({
 
 function lossLines({ endOffset, logs }: NodeReport): string[] {
   const from = String(endOffset);
-  if (logs?.length === 0) return [`From offset ${from} on, records may be missing.`];
+  if (logs.length === 0) return [`From offset ${from} on, records may be missing.`];
   return [
     `In the default log, records may be missing from offset ${from} on.`,
     "Every other log may lack its newest records too, and the newest logs may be missing.",

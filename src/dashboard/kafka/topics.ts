@@ -1,4 +1,7 @@
-/** Fetches topics and Kafka's groups, and says which partitions something covers. */
+/**
+ * Fetches topics and Kafka's groups, and says which partitions something covers. Each partition of
+ * a topic is a log of its own.
+ */
 import { partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { pathOf } from "../data/address.js";

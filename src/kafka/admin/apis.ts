@@ -1,5 +1,7 @@
 /**
- * The APIs for topics and brokers. Every node takes them, and passes changes on to the leader.
+ * The APIs for topics and brokers.
+ *
+ * Every node takes them, and passes changes on to the leader.
  */
 import type { Api } from "../api.js";
 import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.js";

@@ -10,7 +10,8 @@ import { ask, failureOf, marked, startLoopback, until, testClusterId } from "./l
 import type { Loopback } from "./loopback.js";
 import { startProxy } from "./peer/peer-net.js";
 
-const other = { id: "two", name: "two", rpcAddr: "127.0.0.1:8401", httpAddr: "127.0.0.1:5001" };
+const addresses = { rpcAddr: "127.0.0.1:8401", httpAddr: "127.0.0.1:5001" };
+const other = { id: "two", name: "two", ...addresses, format: 11 };
 
 /** Lets the other node answer at its address. It has no cluster yet. */
 function runOther({ world }: Loopback, member: NodeInfo = other): void {

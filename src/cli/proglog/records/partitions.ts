@@ -1,4 +1,7 @@
-/** Finds the partitions of a topic, and says so if a command covers only the first of them. */
+/**
+ * Finds the partitions of a topic, and says so if a command covers only the first of them. Both use
+ * the list of logs.
+ */
 import { partitionName, topicOf } from "../../../common/api/log-description.js";
 import type { LogDescription } from "../../../common/api/log-description.js";
 import { mayHaveHoles } from "../../../common/api/record-count.js";

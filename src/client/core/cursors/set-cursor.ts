@@ -1,4 +1,7 @@
-/** Moves a cursor to an offset, a time, the start or the end, for `setCursor`. */
+/**
+ * Moves a cursor to an offset, a time, the start or the end, for `setCursor`. The client finds the
+ * offset itself, so the node only ever gets an offset.
+ */
 import type { CursorDescription, CursorRequest } from "../../../common/api/log-description.js";
 import { ProglogError } from "../../../common/errors.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";

@@ -1,5 +1,6 @@
 /**
- * Warns of a `runAt` that lies in the early 1970s, which is almost always a slip of the unit.
+ * Warns of a `runAt` that lies in the early 1970s. That is almost always a time in seconds instead
+ * of milliseconds, and the job would run at once.
  */
 import type { Calls } from "../calls.js";
 import { messageIn } from "../error-context.js";
