@@ -52,7 +52,9 @@ export function* splitBody(bytes: Buffer, format: BodyFormat): Steps<RecordConte
 }
 
 function* splitLines(bytes: Buffer, recordBytesMax: number): Steps<RecordContent[]> {
-  if (!bytes.includes(lineFeed) && bytes.includes(carriageReturn))
+  // A shipper's single event has no line feed either, and may contain a CR or end with one.
+  const endsWithReturn = bytes.at(-1) === carriageReturn && !bytes.includes(lineFeed);
+  if (endsWithReturn && bytes.subarray(0, -1).includes(carriageReturn))
     throw invalid("The body has no line feed. Send it with LF or CRLF line endings, not CR.");
   const contents: RecordContent[] = [];
   const isAllText = isUtf8(bytes);

@@ -107,6 +107,10 @@ test("lines refuses CR line ends, but a line may contain a CR", () => {
   expect(split("lines", "a\rb\n").map(({ value }) => String(value))).toEqual(["a\rb"]);
 });
 
+test.each(["from Windows\r", "10 %\r20 %"])("lines takes the single event %j", (event) => {
+  expect(split("lines", event)).toHaveLength(1);
+});
+
 test.each([
   ["lines", (count: number) => "1\n".repeat(count)],
   ["array", (count: number) => `[${"1,".repeat(count - 1)}1]`],

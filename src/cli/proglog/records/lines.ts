@@ -49,7 +49,7 @@ export async function* linesOf(
   }
   if (headBytes === 0) return;
   const last = Buffer.concat(head);
-  if (count === 0 && last.includes(carriageReturn)) {
+  if (count === 0 && withoutReturn(last).includes(carriageReturn)) {
     const detail =
       "The input has no line feed. Save the file with LF or CRLF line endings, not CR.";
     throw new ProglogError("invalid-request", detail);
