@@ -179,8 +179,8 @@ export interface CursorDescription {
 }
 
 /**
- * A change of a cursor. While somebody holds the cursor, every change except `delete` needs the
- * epoch of the newest claim.
+ * A change of a cursor. While somebody holds the cursor, a change needs the epoch of the newest
+ * claim, unless it's an operator's: a `delete`, or a `put` with `reset` or without `id` and `from`.
  */
 export type CursorRequest = {
   readonly log: string;

@@ -95,7 +95,7 @@ const put = jsonRoute({
   summary: "Create a cursor, or move it forward",
   description:
     "An offset lower than the current one changes nothing, unless reset is true. While somebody " +
-    "holds the cursor, only a request with the epoch of the claim can move it.",
+    "holds the cursor, a request with from or id needs the epoch of the claim, or reset.",
   parameters: [ticketParameter],
   body: {
     required: ["offset"],

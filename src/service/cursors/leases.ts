@@ -3,6 +3,7 @@
  *
  * The leader notes when it last heard from each consumer, but only in memory. To end a lease, it
  * appends an entry. A new leader restarts each lease, so a change of leader alone never ends one.
+ * A claim only lapses, so its holder can resume it until another consumer claims the cursor.
  */
 import { claimLeaseMs } from "../../common/api/log-description.js";
 import type { Clock, Timer } from "../../common/clock.js";
@@ -71,14 +72,20 @@ export class Leases {
   }
 
   /** Never rejects. If the entry is lost in a change of leader, the next leader ends the lease. */
-  async end(lease: Lease): Promise<void> {
+  async end(lease: Lease, claimEnd: "release" | "lapse" = "release"): Promise<void> {
     const { cursor, epoch, consumer } = lease;
     this.#deadlines.set(keyOf(lease), -Infinity);
     await this.#propose(
       consumer === undefined
-        ? { type: "release", cursor, epoch }
+        ? { type: claimEnd, cursor, epoch }
         : { type: "leave", cursor, epoch, consumer },
     );
+  }
+
+  async #expire(lease: Lease): Promise<void> {
+    const canLapse = lease.consumer === undefined && (await this.#replica.formats.tryNewest());
+    // The holder may have renewed its claim meanwhile.
+    if (this.isExpired(lease)) await this.end(lease, canLapse ? "lapse" : "release");
   }
 
   /** While this node leads, watches the leases, if there are any. */
@@ -118,7 +125,7 @@ export class Leases {
     const all = this.#all();
     const keys = new Set(all.map(keyOf));
     for (const key of this.#deadlines.keys()) if (!keys.has(key)) this.#deadlines.delete(key);
-    for (const lease of all) if (this.isExpired(lease)) void this.end(lease);
+    for (const lease of all) if (this.isExpired(lease)) void this.#expire(lease);
   }
 
   /** Free shards must not wait for a consumer that hangs or has crashed. */

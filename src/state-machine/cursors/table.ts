@@ -3,9 +3,10 @@
  *
  * A reader may claim a cursor, and becomes its holder. The cursor's epoch is a fencing token: it
  * rises with each claim and release, so a holder that has lost its claim without noticing can't
- * move the cursor any more. A holder that is silent for too long loses its claim. The leader
- * decides this by its clock, and releases the claim with an entry. Nothing here uses a clock,
- * because the table must be the same on all members.
+ * move the cursor any more. If a holder is silent for too long, its claim lapses: the cursor is
+ * free, but keeps its epoch, so the holder can continue unless another reader has claimed it. The
+ * leader decides this by its clock, and appends an entry. Nothing here uses a clock, because the
+ * table must be the same on all members.
  *
  * Several consumers may share a cursor instead (shares.ts). Each has an epoch of its own, and a
  * move with that epoch moves only its part of the keys.
@@ -60,6 +61,10 @@ export type CursorChange =
       readonly leaseMs?: number | undefined;
     })
   | (OfCursor & { readonly type: "release" })
+  /** Frees the cursor, and keeps its epoch (format 12). */
+  | (OfCursor & { readonly type: "lapse" })
+  /** Undoes a `lapse` (format 12). */
+  | (OfCursor & { readonly type: "resume"; readonly holder: string })
   | { readonly type: "delete"; readonly cursor: number }
   | ShareChange
   | Commit
@@ -256,20 +261,32 @@ export class CursorTable {
       return { row };
     }
     if ("consumer" in change) return this.#share(row, change, movedMs);
-    const { epoch } = change;
-    if (change.type === "claim" || change.type === "release") {
-      if (row.epoch !== epoch || row.shares !== undefined) return { row, fault: "taken" };
-      if (change.type === "release") return this.#changed({ ...row, epoch: epoch + 1, holder: "" });
-      const { leaseMs: _, ...rest } = row;
-      const { holder, leaseMs } = change;
-      return this.#changed({
-        ...rest,
-        epoch: this.#nextEpoch(row),
-        holder,
-        ...(leaseMs !== undefined && { leaseMs }),
-      });
+    if ("offset" in change) return this.#move(row, change, movedMs);
+    // A resumed claim has kept its epoch, so only its holder shows that it's in force.
+    const isHeldByOther = "holder" in change && row.holder !== "";
+    if (row.epoch !== change.epoch || row.shares !== undefined || isHeldByOther)
+      return { row, fault: "taken" };
+    return this.#changed(this.#withHolder(row, change));
+  }
+
+  #withHolder(
+    row: CursorRow,
+    change: CursorChange & { readonly type: "claim" | "release" | "lapse" | "resume" },
+  ): CursorRow {
+    switch (change.type) {
+      case "claim": {
+        const { leaseMs: _, ...rest } = row;
+        const { holder, leaseMs } = change;
+        const epoch = this.#nextEpoch(row);
+        return { ...rest, epoch, holder, ...(leaseMs !== undefined && { leaseMs }) };
+      }
+      case "release":
+        return { ...row, epoch: row.epoch + 1, holder: "" };
+      case "lapse":
+        return { ...row, holder: "" };
+      case "resume":
+        return { ...row, holder: change.holder };
     }
-    return this.#move(row, change, movedMs);
   }
 
   #nextEpoch({ epoch }: CursorRow): number {

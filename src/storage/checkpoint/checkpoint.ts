@@ -12,7 +12,7 @@ import { noRows } from "./rows.js";
 import type { Rows } from "./rows.js";
 
 /** The newest disk format that this release knows. */
-export const formatVersionMax = 11;
+export const formatVersionMax = 12;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow extends GivenSettings {
@@ -74,6 +74,8 @@ export interface Floors {
   readonly lookedMs?: number;
   /** Format 8: an older format may have forgotten idempotency keys below this position. */
   readonly keys?: number;
+  /** Format 12, if there are any: the logs of which a deleted queue had finished a job. */
+  readonly workedLogs?: readonly number[];
 }
 
 /** How far the members have cleared their disks of removed records (format 4). */
