@@ -279,6 +279,7 @@ export class StateMachine {
     | "faultOf"
     | "outcomeOf"
     | "firstKept"
+    | "hasFinishedJobs"
     | "countOf"
     | "eventsOf"
     | "size"

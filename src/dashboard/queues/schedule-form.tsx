@@ -6,7 +6,6 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 
 import type { LogDescription } from "../../common/api/log-description.js";
-import { slipIn } from "../../common/api/queues/rule-slips.js";
 import type {
   ListedSchedule,
   Schedule,
@@ -120,7 +119,7 @@ async function save(
   const path = pathOf(["logs", log.name, "schedules", name]);
   const answer = await requestChange(path, { method: "PUT", body });
   const saved = parseJson(await answer.text()) as Schedule;
-  return `Its next run is at ${fullTime(saved.nextMs)}. ${slipIn(saved) ?? ""}`.trimEnd();
+  return `Its next run is at ${fullTime(saved.nextMs)}.`;
 }
 
 /** The text of a control, if the user has edited it. A control changes line breaks by itself. */

@@ -158,7 +158,7 @@ export function QueueSettings(props: OfQueue): VNode {
             ["Initial backoff", duration(queue.backoffMs)],
             ["Maximum backoff", duration(queue.backoffMsMax)],
             ["Lease", duration(queue.leaseMs)],
-            ["Dead job retention", duration(queue.deadMs)],
+            ["Dead job retention", queue.deadMs === 0 ? "no limit" : duration(queue.deadMs)],
             ["Order", queue.order === "key" ? "by key" : "none"],
             ["Jobs run per key", only === "newest" ? "only the newest" : "all"],
             ["Concurrency limit", activeMax === 0 ? "no limit" : count(activeMax)],

@@ -6,8 +6,8 @@
  * a segment. The default log loses only whole segments. Records are only read when a log's first
  * record may have expired, so checking many logs costs little.
  *
- * Retention by age never deletes an unfinished job. Retention by size does, because a full disk is
- * worse.
+ * Retention by age never deletes a job that its queue still needs. Retention by size does, because
+ * a full disk is worse.
  *
  * If a leader's clock was ahead, records have timestamps in the future, and seem newer than they
  * are. So records are also deleted once this node has had them for the retention time.
@@ -42,16 +42,16 @@ export class LogTrims {
   /** Each log's end offset at an earlier check, and the monotonic time of that check. */
   readonly #earlier = new Map<number, { readonly endOffset: number; readonly atMs: number }>();
 
-  readonly #firstNeeded: (log: number) => number;
+  readonly #firstNeeded: (log: number, below: number) => number;
 
   /**
    * @param clock Its `wallNow` is the cluster's time.
-   * @param firstNeeded The first record of a log that a queue still needs.
+   * @param firstNeeded The first record of a log that a queue still needs, if it's below an offset.
    */
   constructor(
     logs: CommitLogs,
     clock: Pick<Clock, "now" | "wallNow">,
-    firstNeeded: (log: number) => number = () => Infinity,
+    firstNeeded: (log: number, below: number) => number = () => Infinity,
   ) {
     this.#firstNeeded = firstNeeded;
     this.#logs = logs;
@@ -68,7 +68,7 @@ export class LogTrims {
       if (!this.#logs.has(row.log)) continue;
       const { startOffset } = this.#logs.boundsOf(row.log);
       const byAge = Math.max(this.#byTimeHeld(row), byTimestamps);
-      const needed = byAge > startOffset ? this.#firstNeeded(row.log) : Infinity;
+      const needed = byAge > startOffset ? this.#firstNeeded(row.log, byAge) : Infinity;
       if (needed < byAge) this.heldBack.set(row.log, byAge);
       else this.heldBack.delete(row.log);
       const byBytes = this.#byBytes(row);

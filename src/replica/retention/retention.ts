@@ -18,6 +18,8 @@ export interface RetentionParts {
     readonly state: { readonly logTable: Pick<Replica["state"]["logTable"], "all" | "settingsOf"> };
   };
   readonly trims: Pick<LogTrims, "wanted">;
+  /** Runs before a trim by age is proposed. */
+  readonly beforeTrim?: (trim: LogTrim) => Promise<void>;
   readonly background: Background;
   readonly logger: Logger;
   readonly signal: AbortSignal;
@@ -64,21 +66,19 @@ export class Retention {
   }
 
   async #check(): Promise<void> {
-    const { replica, trims } = this.#parts;
+    const { replica, trims, beforeTrim } = this.#parts;
     replica.disk.retryRemoval();
     if (!replica.isLeader) return;
     const settings = new Map(
       replica.state.logTable.all().map((log) => [log, replica.state.logTable.settingsOf(log)]),
     );
     const wanted = await trims.wanted(Array.from(settings.keys(), (log) => this.#keptBy(log)));
-    for (let at = 0; at < wanted.length; at += entryLogsMax) {
-      // Skip logs whose settings have changed or may change, since they may now keep the records.
-      const trim = wanted
-        .slice(at, at + entryLogsMax)
-        .filter(([log]) => replica.state.logTable.settingsOf(log) === settings.get(log))
-        .filter(([log]) => replica.isSettled(log));
-      await this.#trim(trim);
-    }
+    // Skip logs whose settings have changed or may change, since they may now keep the records.
+    const isCurrent = ([log]: LogTrim): boolean =>
+      replica.state.logTable.settingsOf(log) === settings.get(log) && replica.isSettled(log);
+    for (const trim of wanted) if (isCurrent(trim)) await beforeTrim?.(trim);
+    for (let at = 0; at < wanted.length; at += entryLogsMax)
+      await this.#trim(wanted.slice(at, at + entryLogsMax).filter(isCurrent));
   }
 
   async #trim(trim: readonly LogTrim[]): Promise<void> {

@@ -4,6 +4,7 @@
  */
 import { ruleHeaders } from "../../common/api/queues/job-options.js";
 import { delayHeaders, queueRanges } from "../../common/api/queues/queues.js";
+import { slipInRunAt } from "../../common/api/queues/time-slips.js";
 import { isErasure, isStub } from "../../common/api/cleaning/removal.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import type { LogRecord } from "../../common/record.js";
@@ -42,7 +43,8 @@ export function jobOf(record: LogRecord, nowMs: number): ParkedJob {
   const delayMs = delay === undefined ? 0 : /^\d{1,16}$/.test(delay) ? Number(delay) : Number.NaN;
   const runAtMs = runAt === undefined ? 0 : (parseTimestamp(runAt) ?? Number.NaN);
   const atMs = Math.max(timestampMs + delayMs, runAtMs);
-  if (atMs - timestampMs <= queueRanges.delayMs.maximum) {
+  const slip = slipInRunAt(runAtMs, timestampMs);
+  if (slip === undefined && atMs - timestampMs <= queueRanges.delayMs.maximum) {
     const state = atMs > nowMs ? "delayed" : "waiting";
     return { offset, state, atMs, attempts: 0, hash, ...(level !== 0 && { level }) };
   }
@@ -50,7 +52,7 @@ export function jobOf(record: LogRecord, nowMs: number): ParkedJob {
     ? `The header ${delayHeaders.delayMs} must be a whole number of milliseconds.`
     : Number.isNaN(runAtMs)
       ? `The header ${delayHeaders.runAt} must be a time such as 2030-01-31T12:00:00Z.`
-      : "The job's delay is longer than a year.";
+      : (slip ?? "The job's delay is longer than a year.");
   return {
     offset,
     state: "dead",

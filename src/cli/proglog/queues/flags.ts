@@ -41,10 +41,11 @@ function valueOf(split: SplitArguments, flag: string, row: QueueSettingRow): unk
 
 /** Each setting as the name of its flag, and its value. */
 export function settingLines(queue: QueueSettings): string[][] {
-  return flagged(queueSettingRows(...leading, "only")).map(({ name, kind, flag }) => {
+  return flagged(queueSettingRows(...leading, "only")).map(({ name, kind, flag, isLimit }) => {
     const value = queue[name];
+    if ((isLimit ?? kind === "limit") && value === 0) return [flag.name, "no limit"];
     if (kind === "duration") return [flag.name, formatDuration(Number(value))];
     if (kind === "switch") return [flag.name, value === true ? "yes" : "no"];
-    return [flag.name, kind === "limit" && value === 0 ? "no limit" : String(value ?? "off")];
+    return [flag.name, String(value ?? "off")];
   });
 }

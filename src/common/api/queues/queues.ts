@@ -70,7 +70,10 @@ export interface InQueue {
 /** Creates a queue, or changes the settings that are given. */
 export interface PutQueueRequest extends InQueue {
   readonly settings: { readonly [Name in keyof QueueSettings]?: QueueSettings[Name] | undefined };
-  /** The first job of a new queue; default: earliest. */
+  /**
+   * The first job of a new queue. Required once any queue of the log has finished a job. Until
+   * then, the default is `earliest`.
+   */
   readonly from?: "earliest" | "latest" | number | undefined;
   /** True: leave the settings of an existing queue as they are, unless it's provisional. */
   readonly ifNew?: boolean | undefined;

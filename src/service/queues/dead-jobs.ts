@@ -1,0 +1,54 @@
+/**
+ * The dead jobs of a queue without `deadMs`. They stay until somebody retries or drops them, or
+ * retention deletes their records. Each delays retention for only 14 days after its death, because
+ * one forgotten job would otherwise fill the disk.
+ */
+import { deadJobsHoldMs } from "../../common/api/queues/settings.js";
+import type { QueueSettings } from "../../common/api/queues/settings.js";
+import type { Replica } from "../../replica/replica.js";
+import type { LogTrim } from "../../state-machine/log-table.js";
+import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.js";
+import type { Queue } from "../../state-machine/queues/table.js";
+
+/** Is stored for a `deadMs` of 0, so that the rule for expiry has no special case. */
+const unlimitedMs = Number.MAX_SAFE_INTEGER;
+
+export function storedSettings<Settings extends Partial<QueueSettings>>(given: Settings): Settings {
+  return given.deadMs === 0 ? { ...given, deadMs: unlimitedMs } : given;
+}
+
+export function shownSettings({ settings }: Queue): QueueSettings {
+  return settings.deadMs === unlimitedMs ? { ...settings, deadMs: 0 } : settings;
+}
+
+/** The first job of a queue that delays retention, or `below` if none before that offset does. */
+export function firstHeldBy({ jobs, settings }: Queue, nowMs: number, below: number): number {
+  if (settings.deadMs !== unlimitedMs) return Math.min(jobs.firstKept, below);
+  return jobs.firstKeptAfter({ diedByMs: nowMs - deadJobsHoldMs, below });
+}
+
+/** Like `firstHeldBy`, for all queues of a log. */
+export function firstHeld(replica: Replica, log: number, below: number): number {
+  const queues = replica.state.queues.all(log);
+  return queues.reduce((first, queue) => firstHeldBy(queue, replica.nowMs(), first), below);
+}
+
+/**
+ * Drops the dead jobs that a trim by age would otherwise stop at. A job that somebody has just
+ * retried isn't dead, so it stays, and so does its record.
+ */
+export async function dropDeadBefore(replica: Replica, trim: LogTrim): Promise<void> {
+  const [log, startOffset, forcedOffset = startOffset] = trim;
+  for (const queue of replica.state.queues.all(log)) {
+    const { jobs } = queue;
+    const end = firstHeldBy(queue, replica.nowMs(), startOffset);
+    const dead = { state: "dead" } as const;
+    for (let from = jobs.seek(forcedOffset, dead); from < end;) {
+      const to = Math.min(end, (pageOf(from) + 1) * pageJobs);
+      const offsets = jobs.select({ from, to }, dead, replica.nowMs());
+      if (offsets.length > 0)
+        await replica.change("queues", { type: "drop", queue: queue.queue, isDead: true, offsets });
+      from = jobs.seek(to, dead);
+    }
+  }
+}
