@@ -160,7 +160,7 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     const { client, timeoutMs, stopping: signal, output, context } = session;
     const limits = { timeoutMs, signal };
     if (action.type === "list") {
-      const logs = await client.logs({ ...limits, prefix: action.prefix });
+      const logs = await client.logs({ ...limits, prefix: action.prefix ?? "" });
       const lines = isJsonPrinted ? [JSON.stringify(logs)] : logLines(logs);
       for (const line of lines) await output.line(line);
       if (!isJsonPrinted && logs.some(isPartition)) {

@@ -5,7 +5,7 @@
 import type { DamageReport } from "../../common/api/damage.js";
 import { ProglogError } from "../../common/errors.js";
 import type { CallOptions, Calls } from "./calls.js";
-import { warnOfUndefined } from "./options/undefined-options.js";
+import { refuseUndefined } from "./options/undefined-options.js";
 
 /** The options of `client.cluster.acceptDamage`. `timeoutMs` applies to each request. */
 export interface AcceptDamageOptions extends CallOptions {
@@ -28,7 +28,7 @@ export async function acceptDamage(
     const detail = "acceptDamage takes a log's name, booleans for dryRun and force, and a function";
     throw new ProglogError("invalid-request", `${detail} for onProgress.`);
   }
-  warnOfUndefined(calls, "damage", options);
+  refuseUndefined("damage", options);
   const ask = async (run?: string): Promise<DamageReport> =>
     calls.change(options, ["dryRun", "force", "onProgress"], async (limits) =>
       calls.ask("acceptDamage", { log, dryRun, force, run }, limits),

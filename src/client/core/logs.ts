@@ -25,7 +25,7 @@ import { TypedView } from "./typed/typed-log.js";
 import type { Kinds, PlainLog } from "./typed/typed-log.js";
 import { Values } from "./typed/values.js";
 import type { StandardSchema } from "./typed/values.js";
-import { warnOfUndefined } from "./options/undefined-options.js";
+import { refuseUndefined } from "./options/undefined-options.js";
 import { WeakValues } from "./weak-values.js";
 
 /** Options of `client.log()`. */
@@ -134,7 +134,7 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
     checkName(name);
     const { schema, json = false } = options as OpenOptions & { readonly json?: unknown };
     if (typeof json !== "boolean") throw invalid("Option json must be true or false.");
-    warnOfUndefined(this.#calls, "log", options, { log: name });
+    refuseUndefined("log", options);
     const settings = newSettingsOf(options.create);
     const values = schema !== undefined || json ? new Values(schema) : undefined;
     let known = this.#open.get(name);
@@ -160,7 +160,7 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
 
   async list(options: ListLogsOptions): Promise<LogDescription[]> {
     return this.#calls.run(options, ["prefix"], async (limits) => {
-      warnOfUndefined(this.#calls, "logs", options);
+      refuseUndefined("logs", options);
       const { prefix = "" } = options;
       checkName(prefix);
       const logs: LogDescription[] = [];

@@ -1,7 +1,7 @@
 /**
  * The clock and the random numbers of browsers, workers and edge runtimes. This file uses only
- * globals that all of these platforms have. Only the dashboard imports it, and the HTTP client
- * for the default `clock` and `random`.
+ * globals that all of these platforms have. The dashboard imports it, the HTTP client for the
+ * default `clock` and `random`, and typed logs for the time that a schema sees.
  */
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";

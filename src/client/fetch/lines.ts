@@ -7,7 +7,7 @@
  */
 import { parseJson } from "../../common/text/parse-json.js";
 import type { Fingerprint } from "../core/consumers/bookmark.js";
-import { progressOf, recordOf } from "./record.js";
+import { parseRecord, progressOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 
 /** The contents of some lines of a stream. */
@@ -46,7 +46,7 @@ export function linesFrom(lines: readonly string[], from: number, jumps: GapCaus
       next = Math.max(next, progress);
       continue;
     }
-    const record = recordOf(shown);
+    const record = parseRecord(line, shown);
     if (record.offset > next && !isByKey && !hasHoles) {
       gapEnd = record.offset;
       break;
@@ -70,7 +70,7 @@ export function linesFrom(lines: readonly string[], from: number, jumps: GapCaus
  *
  * @throws SyntaxError, ProglogError
  */
-export function fingerprintOf(text: string, record = recordOf(parseJson(text))): Fingerprint {
+export function fingerprintOf(text: string, record = parseRecord(text)): Fingerprint {
   const { offset, timestampMs, isRemoved } = record;
   const digest = (): string => JSON.stringify((parseJson(text) as { message: unknown }).message);
   return { offset, timestampMs, digest, isRemoved };

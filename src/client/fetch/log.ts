@@ -32,11 +32,9 @@ import { dataPath } from "./bindings.js";
 import { findStartAndEnd, HttpConsumer } from "./consumer.js";
 import type { KeyReadLimit } from "./keys/read-limit.js";
 import type { HttpKeyReads } from "./keys/reads.js";
-import { HttpCursorRecord, recordOf } from "./record.js";
+import { detached, HttpCursorRecord, parseRecord } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
-import { toJson } from "./servers.js";
 import type { FetchTransport } from "./transport.js";
-import { warnOfUndefined } from "../core/options/undefined-options.js";
 
 type HttpStreamTerms = Omit<HttpProduceOptions, "key" | "expectedOffset">;
 type HttpStreamValue = HttpValue | RecordInput;
@@ -97,14 +95,19 @@ export class HttpLog extends LogBase<
       reader: readerName(),
       read: async (offset, consistency, limits) => {
         const path = dataPath(log, `offset=${String(offset)}&consistency=${consistency}`);
-        return parts.transport.get(path, limits, async (answer) => recordOf(await toJson(answer)));
+        return parts.transport.get(path, limits, async (answer) =>
+          parseRecord(await answer.text()),
+        );
       },
       admitKeyRead: async (limits) => parts.keyReadLimit.admit(log, limits),
       readKey: async (request, limits) => parts.keyReads.read(log, request, limits),
       offsetOf: async (...asked) => (await findStartAndEnd(own, ...asked)).start,
       records: (range, loop) => new HttpConsumer(own, range).groups(loop),
-      rowOf: (record) =>
-        record.message === (record.isJson ? null : "") ? undefined : () => record,
+      rowOf: (record) => {
+        if (record.message === (record.isJson ? null : "")) return undefined;
+        const row = detached(record);
+        return () => row;
+      },
       // The bindings have already read it.
       itemOf: (record) => record,
       loopOf: (after) => HttpCursorRecord.loopOf(after),
@@ -187,7 +190,6 @@ export class HttpLog extends LogBase<
     options: HttpBatchOptions,
     taken?: Promise<AfterStep>,
   ): Promise<HttpReceipt> {
-    warnOfUndefined(this.#log.calls, "append", options, this.#log.context);
     const { after, ifUnchanged } = Object(options) as HttpBatchOptions;
     const isApart = waitsForCopies(options) || (ifUnchanged ?? heldJobOf(after)) !== undefined;
     const hasWaited = taken !== undefined || isResend in Object(options);

@@ -13,6 +13,8 @@ import type { AfterLoop } from "../core/options/append-options.js";
 import { heldJobOf } from "../core/queues/job.js";
 import { noteRead } from "../core/queues/delay.js";
 import { notOfNode } from "./errors.js";
+import { messageTextOf, messageTextsOf } from "./message-texts.js";
+import type { MessageText } from "./message-texts.js";
 
 /** A record that was read from the log. */
 export interface HttpRecord extends RecordDetails {
@@ -45,7 +47,7 @@ export function pageStartOf(
     Record<string, unknown>
   >;
   if (!Array.isArray(messages) || typeof next !== "number") throw notOfNode();
-  const start = messages.length === 0 ? next : recordOf(messages[0]).offset;
+  const start = messages.length === 0 ? next : recordOf(messages[0], () => "").offset;
   const logStart = typeof startOffset === "number" ? startOffset : 0;
   return { start, end: typeof endOffset === "number" ? endOffset : start, logStart };
 }
@@ -60,19 +62,28 @@ export function progressOf(shown: unknown): number | undefined {
 export interface HttpConsumedRecord extends HttpRecord {
   /** True if it was appended as JSON. */
   readonly isJson: boolean;
-  /**
-   * Returns the value as UTF-8 text. A value that was appended as JSON is parsed and serialized
-   * again, so integers beyond 2^53 are rounded, and `1.0` becomes `1`. To keep all digits, store
-   * such numbers as strings, or read with `Client`.
-   */
+  /** Returns the stored value as UTF-8 text. Unlike `message`, it has all digits of a number. */
   text(): string;
   /** Parses the value as JSON, even if it was appended as text. @throws SyntaxError */
   json(): unknown;
 }
 
-function textOf({ message, isJson }: HttpConsumedRecord): string {
-  if (isJson) return JSON.stringify(message);
+/** The hidden field in which a record that was appended as JSON has its text. */
+const storedText = Symbol("storedText");
+
+type WithText = HttpRecord & { readonly [storedText]?: MessageText | undefined };
+
+function textOf({ message, [storedText]: text }: WithText): string {
+  if (text !== undefined) return text();
   return message instanceof Uint8Array ? new TextDecoder().decode(message) : String(message);
+}
+
+/** Keeps a record that lives long, such as a table's, from holding its whole answer in memory. */
+export function detached(record: HttpConsumedRecord): HttpConsumedRecord {
+  if (!record.isJson) return record;
+  const [text, { message }] = [record.text(), record];
+  const copy = text === JSON.stringify(message) ? undefined : structuredClone(text);
+  return Object.assign(record, { [storedText]: () => copy ?? JSON.stringify(message) });
 }
 
 function jsonOf(record: HttpConsumedRecord): unknown {
@@ -102,13 +113,25 @@ const methods: Readonly<
  * Adds the methods, which aren't enumerable. The record stays a plain object, because programs
  * compare it with one, and some web frameworks serialize nothing else.
  */
-function withMethods(record: HttpRecord, isJson: boolean): HttpConsumedRecord {
-  Object.defineProperty(record, "isJson", { ...hidden, value: isJson });
+function withMethods(record: HttpRecord, text: MessageText | undefined): HttpConsumedRecord {
+  Object.defineProperty(record, "isJson", { ...hidden, value: text !== undefined });
+  if (text !== undefined) Object.defineProperty(record, storedText, { ...hidden, value: text });
   return Object.defineProperties(record, methods) as HttpConsumedRecord;
 }
 
+/** Reads an answer or a line that is one record. @throws SyntaxError, ProglogError */
+export function parseRecord(json: string, shown = parseJson(json)): HttpConsumedRecord {
+  return recordOf(shown, messageTextOf(json));
+}
+
+/** Reads the records in the list of an answer. @param json The whole answer. */
+export function recordsOf(list: readonly unknown[], json: string): HttpConsumedRecord[] {
+  const textAt = messageTextsOf(json);
+  return list.map((shown, nth) => recordOf(shown, textAt(nth)));
+}
+
 /** Reads a record from its JSON. @throws ProglogError `unavailable` if it isn't a record. */
-export function recordOf(shown: unknown): HttpConsumedRecord {
+function recordOf(shown: unknown, messageText: MessageText): HttpConsumedRecord {
   const {
     offset,
     timestamp,
@@ -133,7 +156,8 @@ export function recordOf(shown: unknown): HttpConsumedRecord {
   const isJson = marks.json === true || (typeof value !== "string" && decode !== bytesOf);
   noteRead(headers);
   const record = { offset, timestampMs: Date.parse(timestamp), message: value, key, headers };
-  const whole = withMethods(withDetails(record, detailsOf(marks)), isJson);
+  const text = decode === parsed ? () => String(message) : messageText;
+  const whole = withMethods(withDetails(record, detailsOf(marks)), isJson ? text : undefined);
   return isStubMarker(whole) ? Object.assign(whole, { isRemoved: true as const }) : whole;
 }
 
@@ -186,7 +210,7 @@ export class HttpCursorRecord implements HttpConsumedRecord {
   declare readonly isNull?: true;
   /** From a Kafka producer: the time that it gave the record, in milliseconds since 1970. */
   declare readonly producedAtMs?: number;
-  readonly #isJson: boolean;
+  readonly #record: HttpConsumedRecord;
   readonly #loop: CursorLoop;
 
   constructor(record: HttpConsumedRecord, loop: CursorLoop) {
@@ -195,17 +219,17 @@ export class HttpCursorRecord implements HttpConsumedRecord {
     this.message = record.message;
     this.key = record.key;
     this.headers = record.headers;
-    this.#isJson = record.isJson;
+    this.#record = record;
     this.#loop = loop;
     withDetails(this, record);
   }
 
   get isJson(): boolean {
-    return this.#isJson;
+    return this.#record.isJson;
   }
 
   text(): string {
-    return textOf(this);
+    return this.#record.text();
   }
 
   json(): unknown {
@@ -213,8 +237,8 @@ export class HttpCursorRecord implements HttpConsumedRecord {
   }
 
   /**
-   * The fencing token of the consumer's claim, which increases with each claim; 0 without
-   * `exclusive` or `shared`. With `shared`, compare epochs per key.
+   * The fencing token of the consumer's claim, which increases with each claim; 0 with
+   * `exclusive: false`. With `shared`, compare epochs per key.
    */
   get epoch(): number {
     return this.#loop.epoch;

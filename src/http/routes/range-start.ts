@@ -2,7 +2,9 @@
  * Finds out where a page or a stream starts: at the parameter `from`, or at the offset of one of
  * the log's cursors.
  */
+import { refuseUnixTime } from "../../common/api/unix-time.js";
 import type { RangeStart } from "../../service/api.js";
+import { offsetAt } from "../../service/keys/search.js";
 import type { Exchange } from "../exchange.js";
 import { invalid } from "../request/json-body.js";
 import type { Query } from "../request/query.js";
@@ -10,10 +12,20 @@ import type { Query } from "../request/query.js";
 /** @throws ProglogError `invalid-request`, `unknown-cursor`, `cannot-confirm`. */
 export async function rangeStart(exchange: Exchange, given: Query): Promise<RangeStart> {
   const name = given.text("cursor");
+  for (const bound of ["from", "to"]) await checkBound(exchange, given, bound);
   if (name === undefined) return given.from();
   if (given.text("from") !== undefined)
     throw invalid('Give either "from" or "cursor", not both.', "cursor");
   const { logName: log, logId } = exchange;
   const { offset } = await exchange.call("findCursor", { log, name, logId });
   return { kind: "offset", offset };
+}
+
+async function checkBound({ log, signal }: Exchange, given: Query, name: string): Promise<void> {
+  await refuseUnixTime(Number(given.text(name)), {
+    name: `The parameter ${name}`,
+    findEnd: async () =>
+      offsetAt(log, { kind: "latest" }, { consistency: given.consistency(), signal }),
+    spell: (time) => `${name}=timestamp:${time}`,
+  });
 }

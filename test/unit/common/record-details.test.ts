@@ -1,7 +1,7 @@
 /** A record's details, in every form in which a reader can get a record. */
 import { expect, test } from "vitest";
 
-import { recordOf } from "../../../src/client/fetch/record.js";
+import { parseRecord } from "../../../src/client/fetch/record.js";
 import { ConsumedRecord, rowOf } from "../../../src/client/grpc/record.js";
 import { withDetails } from "../../../src/common/api/record-details.js";
 import { olderBatches } from "../../../src/common/older-records.js";
@@ -96,14 +96,14 @@ test("an ordinary record gains no members", () => {
   const plain = { offset: 0, timestampMs: 0, value: Buffer.from("a") };
   expect(recordFromWire(recordToWire(plain))).toStrictEqual(plain);
   expect(new ConsumedRecord(plain)).not.toHaveProperty("producedAtMs");
-  expect(recordOf(JSON.parse(recordJson(plain)))).not.toHaveProperty("producedAtMs");
+  expect(parseRecord(recordJson(plain))).not.toHaveProperty("producedAtMs");
 });
 
 test("JSON, HttpClient's records and the headers of raw bytes keep the details", () => {
   const text = recordJson(record);
   expect(Buffer.concat(finish(recordJsonInSteps(record))).toString()).toBe(text);
   expect(JSON.parse(text)).toMatchObject({ message: "", keyBytes: "//4=", isNull: true });
-  const read = recordOf(JSON.parse(text));
+  const read = parseRecord(text);
   expect(recordJson(withDetails({ ...record }, read))).toBe(text);
   expect(Object.keys(withDetails({}, read))).toEqual(Object.keys(details));
   expect(read.headerList?.[2]?.value).toEqual(Uint8Array.of(0xff));

@@ -9,7 +9,7 @@
  * command with `--follow` waits indefinitely. Without `--follow`, the command fails if nothing
  * arrives for the length of `--timeout`.
  *
- * With `--exclusive`, the command holds the cursor while it runs. It waits for the cursor without a
+ * With `--cursor`, the command holds the cursor while it runs. It waits for the cursor without a
  * time limit, and fails if it loses the cursor to another reader. It releases the cursor when it
  * ends, even after an error. With `--shared`, it prints its part of the keys.
  */
@@ -25,6 +25,7 @@ import { partitionName, topicOf } from "../../../common/api/log-description.js";
 import { withDetails } from "../../../common/api/record-details.js";
 import { mayLackKeys } from "../../../common/api/record-count.js";
 import { isStub } from "../../../common/api/cleaning/removal.js";
+import { refuseUnixTime } from "../../../common/api/unix-time.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import { mapConcurrent } from "../../../common/map-concurrent.js";
@@ -99,7 +100,7 @@ export const consumeCommand: ProglogCommand = {
     ["proglog consume --key order-7", "only the records with this key"],
     ["proglog consume --contains ada --from -1h", "search the last hour"],
     ["proglog consume --topic orders --json", "all partitions of a topic"],
-    ["proglog consume --cursor audit --exclusive -f", "one consumer at a time"],
+    ["proglog consume --cursor audit -f", "one consumer at a time"],
     ["proglog consume --cursor trips --shared -f", "one of a consumer group"],
   ],
   addFlags: (yargs: Argv) =>
@@ -118,7 +119,8 @@ export const consumeCommand: ProglogCommand = {
       })
       .option("exclusive", {
         boolean: true,
-        describe: "Wait until no other consumer holds the cursor, and claim it",
+        describe: "Wait until the cursor is free, and claim it; --no-exclusive: don't",
+        defaultDescription: "true with --cursor",
       })
       .option("shared", {
         boolean: true,
@@ -163,9 +165,10 @@ function planOf(split: SplitArguments): ConsumePlan {
   if (topic !== undefined && topicOf(topic) !== topic) {
     throw new UsageError(`${topic} is a partition. Read it with --log.`);
   }
-  const exclusive = isOn(split, "exclusive");
-  if (exclusive && cursor === undefined) throw new UsageError("--exclusive needs --cursor.");
+  if (isOn(split, "exclusive") && cursor === undefined)
+    throw new UsageError("--exclusive needs --cursor.");
   const shared = isOn(split, "shared");
+  const exclusive = cursor !== undefined && !shared && split["exclusive"] !== false;
   if (shared && (cursor === undefined || !isOn(split, "follow")))
     throw new UsageError("--shared needs --cursor and --follow.");
   const max = Number.MAX_SAFE_INTEGER;
@@ -191,8 +194,10 @@ function searchOf(split: SplitArguments): ConsumePlan["search"] {
   if (Buffer.byteLength(contains ?? "") > containsBytesMax) {
     throw new UsageError(`--contains takes at most ${containsBytesMax} bytes.`);
   }
-  const isSearch = (key ?? keyPrefix ?? contains) !== undefined;
-  return isSearch ? { key, keyPrefix, contains, scan: true } : undefined;
+  const given = Object.entries({ key, keyPrefix, contains }).filter(
+    ([, text]) => text !== undefined,
+  );
+  return given.length > 0 ? { ...Object.fromEntries(given), scan: true } : undefined;
 }
 
 class Consumption {
@@ -283,7 +288,7 @@ class Consumption {
       exclusive,
       shared,
       follow,
-      to: this.#endOf(range),
+      ...this.#endOf(range),
     };
     const sizes = { max: cursorBatchMax, waitMs: 0, ...(limit < Infinity && { limit }) };
     for await (const batch of range.log.batches({ ...options, ...sizes })) {
@@ -315,7 +320,7 @@ class Consumption {
   #records(): AsyncGenerator<Found, void> {
     const { topic, follow } = this.#plan;
     const loops = this.#ranges.map((range) => {
-      const bounds = { from: range.from, to: this.#endOf(range) };
+      const bounds = { from: range.from, ...this.#endOf(range) };
       return this.#loop(range, { ...bounds, follow: follow && topic === undefined });
     });
     const old = byTime(loops, () => this.#stallTimeout.resume());
@@ -331,8 +336,8 @@ class Consumption {
   }
 
   /** Compaction may replace a record with one beyond the end. Without an end, the node reads on. */
-  #endOf(range: Range): number | undefined {
-    return this.#plan.follow || range.hasOwnEnd === true ? range.bounds?.end : undefined;
+  #endOf({ bounds, hasOwnEnd = false }: Range): Pick<ConsumeOptions, "to"> {
+    return bounds !== undefined && (this.#plan.follow || hasOwnEnd) ? { to: bounds.end } : {};
   }
 
   #loop(range: Range, options: ConsumeOptions): RecordLoop {
@@ -451,6 +456,12 @@ async function rangesOf(
       : undefined;
   const limits = { consistency, timeoutMs, signal };
   return mapConcurrent(ranges, async (given, at) => {
+    const findEnd = async (): Promise<number> => given.log.endOffset(limits);
+    for (const [name, bound] of [
+      ["--from", given.from],
+      ["--to", tos?.[at]],
+    ] as const)
+      await refuseUnixTime(bound, { name, findEnd, spell: (time) => `${name} ${time}` });
     const known = { ...given, hasHoles: holed?.has(names[at] ?? "") === true };
     const range = { ...known, from: await pastHoles(known, known.from, limits) };
     const to = tos?.[at] ?? "latest";
@@ -460,25 +471,19 @@ async function rangesOf(
 }
 
 /**
- * If the command has to wait for another reader of the cursor, prints the name of that reader.
- *
- * @returns A function to call when the cursor exists. If it's new, the function says so once,
- *   because a mistyped name would otherwise read the log from its start without a word.
+ * Returns a function to call when the cursor exists. If it's new, the function says so once,
+ * because a mistyped name would otherwise read the log from its start without a word.
  */
 async function lookAtCursor(
-  { cursor, exclusive, shared }: ConsumePlan,
+  { cursor }: ConsumePlan,
   { client, logName, timeoutMs, context }: Session,
   signal: AbortSignal,
 ): Promise<() => void> {
   if (cursor === undefined) return () => undefined;
   const listing = client.log(logName).cursors({ timeoutMs, signal });
   // The consumer has its own timeout, and reports the error if it lasts.
-  const cursors = await (exclusive ? listing : listing.catch(() => undefined));
-  const known = cursors?.find(({ name }) => name === cursor);
-  const holder = known?.holder ?? (exclusive && known?.consumers ? "a consumer group" : undefined);
-  if ((exclusive || shared) && holder !== undefined)
-    context.complain(`Waiting until ${holder} releases the cursor ${cursor}.`);
-  let isNew = cursors !== undefined && known === undefined;
+  const cursors = await listing.catch(() => undefined);
+  let isNew = cursors?.every(({ name }) => name !== cursor) === true;
   return () => {
     if (isNew) context.complain(`The cursor ${cursor} was created at the start of the log.`);
     isNew = false;

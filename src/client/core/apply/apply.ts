@@ -8,7 +8,7 @@ import type { LogDescription } from "../../../common/api/log-description.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, invalid } from "../errors.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
-import { warnOfUndefined, warnOnce } from "../options/undefined-options.js";
+import { refuseUndefined } from "../options/undefined-options.js";
 import { ClusterReader } from "./cluster-reader.js";
 import { conflictsOf } from "./conflicts.js";
 import { refuseDangers } from "./differences.js";
@@ -31,10 +31,9 @@ export async function applySpec(
   const { dryRun = false, force = false, prune = false, ...limits } = options;
   if ([dryRun, force, prune].some((option) => typeof option !== "boolean"))
     throw invalid("Options dryRun, force and prune must be true or false.");
-  if (prune) warnOfUndefined(calls, "prune", options);
+  if (prune) refuseUndefined("prune", options);
   const stored = new ClusterReader(calls, limits);
-  const warn =
-    supervisor?.warn ?? ((message: string, key?: string) => warnOnce(calls, message, key));
+  const warn = supervisor?.warn ?? ((message: string, key = message) => calls.warn(message, key));
   const logs = await beforeChange(scanLogs(readSpec(spec, prune), { stored, prune, warn }));
   const steps = await beforeChange(new Planner({ stored, dryRun, force, prune, onLog }).plan(logs));
   const changes = steps.flatMap(({ change }) => change ?? []);

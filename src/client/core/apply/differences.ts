@@ -3,7 +3,11 @@
  * dangerous. Nothing here asks the cluster.
  */
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
-import { optionalQueueDefaults, queueDefaults } from "../../../common/api/queues/settings.js";
+import {
+  deadJobsHoldMs,
+  optionalQueueDefaults,
+  queueDefaults,
+} from "../../../common/api/queues/settings.js";
 import type { QueueStatus } from "../../../common/api/queues/queues.js";
 import { removalDefaults } from "../../../common/api/cleaning/removal.js";
 import type { Schedule } from "../../../common/api/queues/schedules.js";
@@ -79,8 +83,8 @@ export function queueReset(
   wanted: WantedQueue,
 ): Difference | undefined {
   const difference = queueDifference(log, old, { ...prunedDefaults, ...wanted });
-  const isSooner = wanted.deadMs === undefined && old.deadMs > queueDefaults.deadMs;
-  const danger = "Resetting deadMs to its default can drop dead jobs.";
+  const isSooner = wanted.deadMs === undefined && old.deadMs > deadJobsHoldMs;
+  const danger = "Without deadMs, retention can delete dead jobs sooner.";
   return difference && isSooner && old.dead > 0 ? { ...difference, danger } : difference;
 }
 

@@ -83,6 +83,14 @@ interface Step {
   offer?: Offer;
 }
 
+function alreadyPassed(recordOffset: number, offset: number): ProglogError {
+  const detail =
+    "This append wasn't stored, because the consumer has already moved its cursor past the " +
+    `record at offset ${recordOffset}. To handle a batch concurrently, await all results, and ` +
+    `then append them in the order of their records. ${secondAfterAdvice}`;
+  return new ProglogError("invalid-request", detail, { fields: { offset } });
+}
+
 export class CursorMoves {
   /** The weight of the consumer's unsettled appends, across all logs. */
   readonly workload = new Workload();
@@ -150,8 +158,9 @@ export class CursorMoves {
     for (const failed of this.#failed.keys()) if (failed <= offset) this.#failed.delete(failed);
   }
 
-  hasReached(offset: number): boolean {
-    return this.#confirmed >= offset;
+  /** The cursor has certainly reached this offset. */
+  get confirmed(): number {
+    return this.#confirmed;
   }
 
   /** Records a range that the filter has left out. */
@@ -379,9 +388,7 @@ export class CursorMoves {
     }
     const from = Math.max(this.#confirmed, this.#failed.get(offset)?.from ?? this.#expected);
     if (offset <= from) {
-      const past = `The cursor is already past this record, at offset ${from}.`;
-      const detail = `${past} ${secondAfterAdvice}`;
-      refuse(new ProglogError("cursor-moved", detail, { fields: { offset: from } }));
+      refuse(alreadyPassed(offset - 1, from));
       return;
     }
     const sharing = this.#share(turn, from);

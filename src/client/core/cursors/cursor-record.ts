@@ -19,7 +19,7 @@ export class CursorRecord extends ConsumedRecord {
   }
 
   /**
-   * The number of this consumer's claim on the cursor, or 0 without `exclusive` or `shared`. Each
+   * The number of this consumer's claim on the cursor, or 0 with `exclusive: false`. Each
    * claim has a higher epoch than all earlier ones, so you can use it as a fencing token. If
    * another system rejects every epoch below the highest that it has seen, it is safe from
    * consumers that have lost the cursor without noticing. With `shared`, compare per key.

@@ -7,7 +7,7 @@ import type { Timer } from "../../../common/clock.js";
 import type { Calls } from "../calls.js";
 import type { Deadline } from "../retries.js";
 
-/** How long a claim lasts without a renewal, by default. */
+/** How long the cluster keeps a share without a renewal, by default. */
 const leaseMsDefault = 30_000;
 /** The longest pause between renewals. A quarter of the lease is used if that is less. */
 const renewMsMax = 5000;

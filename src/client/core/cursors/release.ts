@@ -25,7 +25,7 @@ export class Release {
    * @param send Sends the request, with retries. It must be safe to repeat.
    * @param isIdle True if a closing client may release it, because no record is being worked on.
    */
-  constructor(calls: Calls, send: (limits: Deadline) => Promise<void>, isIdle = () => false) {
+  constructor(calls: Calls, send: (limits: Deadline) => Promise<void>, isIdle: () => boolean) {
     this.#isIdle = isIdle;
     this.#calls = calls;
     this.#send = send;

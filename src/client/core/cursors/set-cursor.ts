@@ -2,9 +2,8 @@
  * Moves a cursor to an offset, a time, the start or the end, for `setCursor`. The client finds the
  * offset itself, so the node only ever gets an offset.
  */
-import type { CursorDescription, CursorRequest } from "../../../common/api/log-description.js";
-import { ProglogError } from "../../../common/errors.js";
-import { beforeChange, hasCode, invalid } from "../errors.js";
+import type { CursorDescription } from "../../../common/api/log-description.js";
+import { beforeChange, invalid } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { From } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
@@ -37,23 +36,8 @@ export async function setCursor(
   // Offset 0 stands for the oldest record, and stays there while retention deletes records.
   const offset = isOffset || to === "latest" || found > startOffset ? found : 0;
   const put = { type: "put", ...place, name, offset, reset } as const;
-  const cursor = await send(log, put, limits);
+  const cursor = await log.calls.ask("changeCursor", put, limits);
   // For a cursor that retention has overtaken, the oldest record lies ahead.
   if (isOffset || reset || cursor.deleted === undefined) return cursor;
-  return send(log, { ...put, offset: cursor.offset + cursor.deleted }, limits);
-}
-
-async function send(
-  log: LogLookup,
-  put: CursorRequest,
-  limits: Deadline,
-): Promise<CursorDescription> {
-  return log.calls.ask("changeCursor", put, limits).catch((cause: unknown) => {
-    if (!hasCode(cause, "cursor-taken")) throw cause;
-    const { fields, outcome } = cause;
-    const { holder } = fields;
-    const who = typeof holder === "string" ? holder : "A consumer";
-    const detail = `${who} holds the cursor. Stop that consumer first.`;
-    throw new ProglogError("cursor-taken", detail, { fields, outcome, cause });
-  });
+  return log.calls.ask("changeCursor", { ...put, offset: cursor.offset + cursor.deleted }, limits);
 }

@@ -11,7 +11,7 @@ import { invalid } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import { checkKey } from "./options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
-import { warnOfUndefined } from "../options/undefined-options.js";
+import { refuseUndefined } from "../options/undefined-options.js";
 import type { JobRecords } from "../queues/worker.js";
 import type { Deadline } from "../retries.js";
 import { validatorOf } from "../typed/invalid-values.js";
@@ -81,7 +81,7 @@ export async function listKeys<Item>(
   if (typeof reverse !== "boolean") throw invalid("Option reverse must be true or false.");
   const request: KeysRequest = { keyPrefix: checkKey(keyPrefix), reverse, limit: limitOf(options) };
   const start = checkKey(after ?? "");
-  warnOfUndefined(log.calls, "keys", options, log.context);
+  refuseUndefined("keys", options);
   return firstFilled(parts, options, async (logRef, limits, next: string = start) =>
     log.calls.ask("listKeys", { ...logRef, ...request, after: next }, limits),
   );

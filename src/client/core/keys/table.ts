@@ -29,6 +29,7 @@ import type { Context } from "../error-context.js";
 import { hasCode, invalid, isClosing, trimmedTo } from "../errors.js";
 import type { Removals } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
+import { refuseUndefined } from "../options/undefined-options.js";
 import { checkOffset } from "../options/read-options.js";
 import type { ConsumeOptions } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
@@ -102,7 +103,7 @@ const busyMsMax = 20;
  */
 export class Table<Row> {
   readonly #parts: TableParts<Row>;
-  readonly #keyPrefix: string | undefined;
+  readonly #filter: Pick<TableOptions, "keyPrefix">;
   #rows = new Map<string, () => Row>();
   readonly #listeners = new Listeners<[key: string, record: Row | undefined]>((error) => {
     if (this.#onError === undefined) this.#print("a table's listener", error);
@@ -123,12 +124,13 @@ export class Table<Row> {
 
   private constructor(parts: TableParts<Row>, keyPrefix: string | undefined) {
     this.#parts = parts;
-    this.#keyPrefix = keyPrefix;
+    this.#filter = keyPrefix === undefined ? {} : { keyPrefix };
   }
 
   /** Resolves when the table has every record that was acknowledged before the call. */
   static async open<Row>(parts: TableParts<Row>, options: TableOptions): Promise<Table<Row>> {
     refuseUnknownOptions(options, ["keyPrefix", "onError", "onInvalid", "signal", "timeoutMs"]);
+    refuseUndefined("keys", options);
     const { keyPrefix, onError, signal, timeoutMs } = options;
     if (onError !== undefined) checkFunction(onError, "Option onError");
     const table = new Table(parts, keyPrefix);
@@ -167,7 +169,7 @@ export class Table<Row> {
     let next = 0;
     const onProgress = (offset: number): void => void (next = Math.max(next, offset));
     for (;;) {
-      const range = { keyPrefix: this.#keyPrefix, ...limits, ...(next > 0 && { from: next }) };
+      const range = { ...this.#filter, ...limits, ...(next > 0 && { from: next }) };
       try {
         for await (const record of parts.consume(range, { purgeCount, onProgress })) {
           const { key, offset } = record;
@@ -318,7 +320,7 @@ export class Table<Row> {
   async #followUntilPurged(purgeCount: number): Promise<boolean> {
     const { signal } = this.#closing;
     const { clock, consume, rowOf, fits } = this.#parts;
-    const range = { keyPrefix: this.#keyPrefix, from: this.#next, follow: true, signal };
+    const range = { ...this.#filter, from: this.#next, follow: true, signal };
     const onProgress = (next: number): void => this.#skipTo(next);
     let busyMs = 0;
     try {

@@ -11,6 +11,7 @@ import type { AnyJob } from "../queues/job.js";
 import type { Deadline } from "../retries.js";
 import type { IfUnchanged } from "../keys/options.js";
 import { checkTimeout } from "./read-options.js";
+import { refuseUndefined } from "./undefined-options.js";
 
 /**
  * How many members must have an append on disk before it is acknowledged: a majority of the voters,
@@ -114,6 +115,7 @@ export const appendOptionNames = [
 /** @throws ProglogError `invalid-request` */
 export function checkAppendOptions(options: BaseAppendOptions<unknown>): void {
   const { expectedOffset, w = "all" } = options;
+  refuseUndefined("append", options);
   checkInteger("expectedOffset", expectedOffset);
   checkTimeout(options);
   if (options.idempotencyKey !== undefined) checkKeyed(options);

@@ -1,48 +1,89 @@
 /**
- * Finds the parts of a value that JSON changes without an error: `NaN`, `Infinity` and an invalid
- * `Date` become `null`, and a `Map` or a `Set` becomes `{}`.
+ * Finds the parts of a value that JSON would lose without an error. `NaN`, `Infinity` and an
+ * invalid `Date` become `null`. A promise, an `Error`, a `Map` and the like become `{}`.
  */
 
-/** The search ends after this many parts, so a large value costs no more than a small one. */
-const partsMax = 1000;
-
-/** Names a value that JSON stores as `null` although it isn't null. */
-export function nullLike(value: unknown): string | undefined {
-  if (typeof value === "number") return Number.isFinite(value) ? undefined : `${value}`;
-  return value instanceof Date && Number.isNaN(value.getTime()) ? "an invalid Date" : undefined;
-}
-
-/** @returns The first loss, such as `NaN at items.0.cents, which JSON stores as null`. */
-export function lossIn(value: unknown): string | undefined {
-  const loss = search(value, { partsLeft: partsMax });
-  if (loss === undefined) return undefined;
-  const place = loss.path.length === 0 ? "" : ` at ${loss.path.join(".")}`;
-  return `${loss.what}${place}, which JSON stores as ${loss.stored}`;
-}
-
-interface Loss {
+export interface Loss {
+  /** Such as `a Map`. */
   readonly what: string;
-  readonly stored: string;
+  readonly remedy: string;
   readonly path: (string | number)[];
 }
 
-function search(part: unknown, budget: { partsLeft: number }): Loss | undefined {
-  if (typeof part !== "object" || part === null || "toJSON" in part) {
-    const what = nullLike(part);
-    return what === undefined ? undefined : { what, stored: "null", path: [] };
+const bytes = [
+  "bytes",
+  "Convert them to base64, or append them as a record of their own.",
+] as const;
+
+/** What is lost, and the remedy, by the name that `Object.prototype.toString` gives an object. */
+const kinds: Readonly<Record<string, readonly [what: string, remedy: string]>> = {
+  Error: ["an Error", "Store its message instead."],
+  DOMException: ["an Error", "Store its message instead."],
+  Map: ["a Map", "Convert it with Object.fromEntries()."],
+  Set: ["a Set", "Convert it with Array.from()."],
+  ArrayBuffer: bytes,
+};
+const keptKinds: ReadonlySet<string> = new Set(["Object", "String", "Number", "Boolean"]);
+
+/** Returns the first loss. The value must have no cycle. */
+export function lossIn(value: unknown): Loss | undefined {
+  if (typeof value === "number" && !Number.isFinite(value))
+    return lossOf(`${value}`, "Check the calculation, or store null.");
+  if (typeof value !== "object" || value === null) return undefined;
+  const { toJSON } = value as { readonly toJSON?: unknown };
+  if (typeof toJSON !== "function") return lossInside(value);
+  if (value instanceof Date)
+    return Number.isNaN(value.getTime())
+      ? lossOf("an invalid Date", "Check its input.")
+      : undefined;
+  if (ArrayBuffer.isView(value)) return undefined;
+  const shown: unknown = toJSON.call(value);
+  return typeof shown === "object" && shown !== null ? lossInside(shown) : lossIn(shown);
+}
+
+function lossInside(value: object): Loss | undefined {
+  if (Array.isArray(value)) {
+    for (let nth = 0; nth < value.length; nth += 1) {
+      const loss = typeof value[nth] === "string" ? undefined : lossIn(value[nth]);
+      if (loss !== undefined) return at(nth, loss);
+    }
+    return undefined;
   }
-  const isList = Array.isArray(part);
-  const parts: readonly unknown[] = isList ? part : Object.values(part);
-  if (parts.length === 0 && (part instanceof Map || part instanceof Set))
-    return { what: part instanceof Map ? "a Map" : "a Set", stored: "{}", path: [] };
-  for (let nth = 0; nth < parts.length && budget.partsLeft > 0; nth += 1) {
-    budget.partsLeft -= 1;
-    const inner = parts[nth];
-    if (typeof inner === "string" || Number.isFinite(inner)) continue;
-    const loss = search(inner, budget);
-    if (loss === undefined) continue;
-    loss.path.unshift(isList ? nth : (Object.keys(part)[nth] ?? ""));
-    return loss;
+  const lost = value.constructor === Object ? undefined : lossOfInstance(value);
+  if (lost !== undefined) return lost;
+  const fields = value as Readonly<Record<string, unknown>>;
+  for (const name in fields) {
+    const part = fields[name];
+    if (typeof part === "string") continue;
+    if (typeof part === "function" && name === "then") return missingAwait();
+    const loss = lossIn(part);
+    if (loss !== undefined && Object.hasOwn(fields, name)) return at(name, loss);
   }
   return undefined;
+}
+
+/** The content of a built-in class isn't in its fields. Tags also work across realms. */
+function lossOfInstance(value: object): Loss | undefined {
+  if ("then" in value && typeof value.then === "function") return missingAwait();
+  if (ArrayBuffer.isView(value)) return lossOf(...bytes);
+  const kind =
+    value instanceof Error ? "Error" : Object.prototype.toString.call(value).slice(8, -1);
+  if (keptKinds.has(kind)) return undefined;
+  const known = kinds[kind];
+  if (known !== undefined) return lossOf(...known);
+  const isEmpty = Object.keys(value).length === 0;
+  return isEmpty ? lossOf(`an instance of ${kind}`, "Convert it to plain data.") : undefined;
+}
+
+function missingAwait(): Loss {
+  return lossOf("a promise", "Add the missing await.");
+}
+
+function lossOf(what: string, remedy: string): Loss {
+  return { what, remedy, path: [] };
+}
+
+function at(step: string | number, loss: Loss): Loss {
+  loss.path.unshift(step);
+  return loss;
 }

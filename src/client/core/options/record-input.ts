@@ -5,11 +5,9 @@
  */
 import { shareClass } from "../../../common/shared-class.js";
 import { parseJson } from "../../../common/text/parse-json.js";
-import { messageIn } from "../error-context.js";
-import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
 import { dropReadDelay } from "../queues/delay.js";
-import { lossIn, nullLike } from "./json-losses.js";
+import { lossIn } from "./json-losses.js";
 
 /** A value that is stored as JSON, and that the REST API returns as JSON. Made by `json(value)`. */
 export class JsonValue {
@@ -32,43 +30,11 @@ export class JsonValue {
   }
 }
 
-/** A value that may have lost data as JSON. It's only searched if `warnOfLoss` samples it. */
-class SuspectValue extends JsonValue {
-  readonly #source: unknown;
-
-  constructor(text: string, source: unknown) {
-    super(text);
-    this.#source = source;
-  }
-
-  static lossOf(value: SuspectValue): string | undefined {
-    return lossIn(value.#source);
-  }
-}
-
-/** A search costs about as much as writing the JSON, so after these, a log checks only a sample. */
-const searched = { first: 1000, thenOneIn: 101 };
-/** The number of suspect values that each log has had. */
-const suspectCounts = new WeakMap<object, number>();
-
-/** Warns once for each log if `json()` has lost a part of a value. */
-export function warnOfLoss(
-  log: { readonly context: Context; warn(message: string, topic: string): void },
-  value: unknown,
-): void {
-  if (!(value instanceof SuspectValue)) return;
-  const count = (suspectCounts.get(log) ?? 0) + 1;
-  suspectCounts.set(log, count);
-  if (count > searched.first && count % searched.thenOneIn !== 0) return;
-  const loss = SuspectValue.lossOf(value);
-  if (loss !== undefined) log.warn(messageIn(`A value contains ${loss}.`, log.context), "loss");
-}
-
 /**
  * Wraps a value so that it is stored as JSON.
  *
- * @throws ProglogError `invalid-request` if JSON can't represent the value, such as a function or
- *   `NaN`.
+ * @throws ProglogError `invalid-request` if JSON can't represent the value or a part of it, such
+ *   as a promise, a `Map` or `NaN`.
  * @example
  * ```js
  * await client.produce(json({ order: 7 }));
@@ -82,11 +48,11 @@ export function json(value: unknown): JsonValue {
     throw invalid("The value can't be written as JSON.", error);
   }
   if (typeof text !== "string") throw invalid("The value can't be written as JSON.");
-  const what = text === "null" ? nullLike(value) : undefined;
-  if (what !== undefined)
-    throw invalid(`The value is ${what}. JSON would store it as null, which deletes a key.`);
-  const mayLack = text.includes("null") || text.includes("{}");
-  return mayLack ? new SuspectValue(text, value) : new JsonValue(text);
+  const loss = lossIn(value);
+  if (loss === undefined) return new JsonValue(text);
+  const { what, path, remedy } = loss;
+  const subject = path.length === 0 ? `is ${what}` : `has ${what} at ${path.join(".")}`;
+  throw invalid(`The value ${subject}, which JSON can't store. ${remedy}`);
 }
 
 /** The value of a record: bytes, a string (stored as UTF-8), or `json(value)`. */

@@ -8,6 +8,7 @@
 import { hasRules, headersOfRules, ruleHeaders } from "../../../common/api/queues/job-options.js";
 import type { JobRules } from "../../../common/api/queues/job-options.js";
 import { delayHeaders, queueRanges } from "../../../common/api/queues/queues.js";
+import { slipInRunAt } from "../../../common/api/queues/time-slips.js";
 import { parseTimestamp } from "../../../common/api/time-text.js";
 import type { Clock } from "../../../common/clock.js";
 import { millisecondsHint } from "../../../common/text/duration.js";
@@ -118,6 +119,8 @@ function timeHeader(runAt: Date | number | string, clock: Clock): [string, strin
   // The cluster's clock decides, and a queue makes a job dead that is too far ahead. This check
   // only catches mistakes early. The limit is a day above a year, in case the clocks differ.
   const nowMs = clock.wallNow();
+  const slip = slipInRunAt(atMs, nowMs);
+  if (slip !== undefined) throw invalid(`Option ${slip}`);
   if (atMs > (nowMs < believableFromMs ? believableUntilMs : nowMs + maximum)) {
     const now = new Date(nowMs).toISOString();
     const unit = atMs > believableUntilMs ? " A number must be in milliseconds since 1970." : "";

@@ -15,6 +15,7 @@ import { invalid } from "../errors.js";
 import { checkInteger } from "../options/append-options.js";
 import { checkKey } from "../keys/options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
+import { refuseUndefined } from "../options/undefined-options.js";
 
 /** The queue settings that you can pass to `queue()` and `set()`. */
 export interface Settings extends Omit<PutQueueRequest["settings"], "events"> {
@@ -39,8 +40,8 @@ export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
 
 /**
  * Selects the jobs with these offsets, this key and this key prefix. By default, all jobs are
- * selected. A call that changes jobs throws if you pass `undefined` as the filter or as one of its
- * fields. Otherwise, a missing `user.id` in `cancel({ key: user.id })` would cancel every job.
+ * selected. A field that is `undefined` is refused, and so is an `undefined` filter in a change.
+ * Otherwise, a missing `user.id` in `cancel({ key: user.id })` would cancel every job.
  */
 export interface JobFilter
   extends CallOptions, Pick<JobSelection, "offsets" | "key" | "keyPrefix"> {}
@@ -48,15 +49,12 @@ export interface JobFilter
 /** The fields of every filter. */
 export const filterNames = ["offsets", "key", "keyPrefix"] as const;
 
-/**
- * Selects dead jobs. A call that changes jobs throws if `error` is `undefined`, which would select
- * them all.
- */
+/** Selects dead jobs. */
 export interface DeadFilter extends JobFilter, Pick<JobSelection, "error"> {}
 
 /**
- * Returns the filter of a change. Refuses what would select more jobs than it seems to, such as
- * `{ key: user.id }` without an id. An empty list, a set or a promise would select all jobs too.
+ * Returns the filter of a change. Refuses `undefined`, a list, a set or a promise, which would select
+ * all jobs.
  *
  * @param argumentCount Tells `cancel(undefined)` from `cancel()`.
  */
@@ -64,10 +62,6 @@ export function filterOf(filter: DeadFilter | undefined, argumentCount: number):
   if (argumentCount === 0) return {};
   if (filter === undefined || Object.prototype.toString.call(filter) !== "[object Object]") {
     throw invalid("Select jobs with an object such as { key }. For all jobs, pass no argument.");
-  }
-  for (const name of [...filterNames, "error"] as const) {
-    if (!(name in filter) || filter[name] !== undefined) continue;
-    throw invalid(`Option ${name} is undefined. Omit it if you don't want to filter jobs by it.`);
   }
   return filter;
 }
@@ -77,6 +71,7 @@ export function selectionOf(
   more: readonly string[] = [],
 ): Pick<JobSelection, "offsets" | "key" | "keyPrefix" | "error"> {
   refuseUnknownOptions(filter, [...filterNames, ...more, "signal", "timeoutMs"]);
+  refuseUndefined("jobs", filter);
   const { offsets, key, keyPrefix, error } = filter;
   if (keyPrefix === "")
     throw invalid("Option keyPrefix can't be empty, because that would select all jobs.");

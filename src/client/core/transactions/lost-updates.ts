@@ -1,13 +1,9 @@
 /**
- * Warns if one run of a transaction overwrites its own update of a key, as with `Promise.all` over
- * a list that has the key twice. The sign is two overlapping reads of the key, and later two writes
+ * Refuses a transaction that overwrites its own update of a key, as with `Promise.all` over a list
+ * that has the key twice. The sign is two overlapping reads of the key, and later two writes
  * without a read between them. Updates that follow each other never look like that.
- *
- * Two independent events of one key can look the same. So each function gets its own warning for
- * each log, and a false alarm hides no real one.
  */
-import { messageIn } from "../error-context.js";
-import { warnOnce } from "../options/undefined-options.js";
+import { invalid } from "../errors.js";
 import { idOf } from "./read-set.js";
 import type { KeyHandle, ReadMethod } from "./read-set.js";
 
@@ -19,8 +15,6 @@ interface KeyUse extends Record<ReadMethod, number> {
 
 export class LostUpdateCheck {
   readonly #keys = new Map<string, KeyUse>();
-  /** The transaction's function. Its source identifies it, because each call has a new closure. */
-  fn: unknown;
 
   /** Notes the start of a read. @returns The function to call at its end. */
   read(handle: KeyHandle, method: ReadMethod): () => void {
@@ -33,16 +27,15 @@ export class LostUpdateCheck {
     return () => void (use[method] -= 1);
   }
 
+  /** @throws ProglogError `invalid-request` */
   write(handle: Pick<KeyHandle, "lookup" | "key">): void {
     const use = this.#keys.get(idOf(handle));
     if (use?.hasOverlap !== true) return;
     if (use.isJustWritten) {
-      const message =
-        "A transaction has read a key twice at the same time, and then written it twice. The " +
-        "second write doesn't see the first. That's harmless for independent events. Otherwise, " +
-        "an update may be lost, so update keys one after the other, not with Promise.all().";
-      const { calls, context, name } = handle.lookup;
-      warnOnce(calls, messageIn(message, context), `lost update ${name} ${String(this.fn)}`);
+      throw invalid(
+        "The transaction has read a key twice at the same time, and now writes it twice, so one " +
+          "update would be lost. Update keys one after the other, not with Promise.all().",
+      );
     }
     use.isJustWritten = true;
   }

@@ -10,7 +10,6 @@
 import type { Calls } from "../calls.js";
 import { messageIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
-import { warnOnce } from "../options/undefined-options.js";
 
 /** How many transactions each client watches. */
 export const watchedTransactionsMax = 1000;
@@ -118,5 +117,5 @@ export function warnOfStrayWrite(
   const [what, remedy] = problems[kind];
   const effect = "That call commits on its own, and again if the function is retried.";
   const key = `stray ${kind} ${context.log ?? ""}`;
-  warnOnce(calls, messageIn(`${what} ${effect} ${remedy}`, context), key);
+  calls.warn(messageIn(`${what} ${effect} ${remedy}`, context), key);
 }

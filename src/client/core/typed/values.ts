@@ -1,19 +1,18 @@
 /**
  * Checks the values of a typed log with a Standard Schema (https://standardschema.dev).
  *
- * Invariant: a value that an append accepts can be read again. For that, the schema checks the
- * value as JSON gives it back, and the log stores the schema's input. The schema's defaults and
- * transformations apply when a record is read.
+ * Invariant: a value that an append accepts can be read again, and each read gets the same data.
+ * For that, the schema checks the value as JSON gives it back (stored-form.ts).
  */
 import { ProglogError } from "../../../common/errors.js";
-import { parseJson } from "../../../common/text/parse-json.js";
 import { errorIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import { json } from "../options/record-input.js";
 import type { JsonValue } from "../options/record-input.js";
-import { SchemaCheck } from "./schema-check.js";
+import { webClock } from "../web-system.js";
+import { storedFormOf } from "./stored-form.js";
 
 interface Issue {
   readonly message: string;
@@ -34,13 +33,14 @@ export interface StandardSchema<Input = unknown, Output = Input> {
 
 /** How many of a schema's issues an error names. */
 const issuesMax = 3;
-/** Kept per log, because a program may open a new typed view for each append. */
-const schemaChecks = new WeakMap<LogLookup, SchemaCheck>();
+/** The schemas and the logs' contexts that have stored a value after a `pause`. */
+const paused = new WeakSet<object>();
+/** Bounds a `pause` while a test has stopped the clock. */
+const clockReadsMax = 100_000;
 
 export class Values<Input, Output> {
   readonly context: Context;
   readonly #schema: StandardSchema<Input, Output> | undefined;
-  #schemaCheck: SchemaCheck | undefined;
 
   /** @param schema Undefined: every JSON value fits. @throws ProglogError `invalid-request` */
   constructor(schema: StandardSchema<Input, Output> | undefined, context: Context = {}) {
@@ -52,12 +52,9 @@ export class Values<Input, Output> {
     this.context = context;
   }
 
-  /** The same checks, with errors that name a log, and that log's warnings. */
+  /** The same checks, with errors that name a log. */
   in(log: LogLookup): Values<Input, Output> {
-    const values = new Values(this.#schema, log.context);
-    values.#schemaCheck = schemaChecks.get(log) ?? new SchemaCheck(log);
-    schemaChecks.set(log, values.#schemaCheck);
-    return values;
+    return new Values(this.#schema, log.context);
   }
 
   /** @throws ProglogError `invalid-value` */
@@ -69,12 +66,30 @@ export class Values<Input, Output> {
       throw this.#invalidValue(ProglogError.from(cause).message, undefined, cause);
     }
     if (this.#schema === undefined) return value;
-    const { text } = value;
-    const output = this.#check(parseJson(text));
-    if (this.#schemaCheck?.isDone === false)
-      this.#schemaCheck.check({ parse: (input) => this.#check(input), text, output });
-    return value;
+    const stored = storedFormOf({ data, value, parse: this.#parse, pause: this.#pause });
+    if (!Array.isArray(stored)) return stored;
+    paused.delete(this.#schema);
+    paused.delete(this.context);
+    const what = stored.filter(Boolean).join(".") || "value";
+    const detail =
+      `The schema returns a different ${what} each time, so every read would get another one. ` +
+      "Set it before you append the value, or give the field a default instead of computing it.";
+    throw this.#invalidValue(detail, undefined, undefined);
   }
+
+  readonly #parse = (value: unknown): unknown => this.#check(value);
+
+  /**
+   * Waits for the next millisecond, once. A schema that adds the current time is then refused at
+   * its first append, and not by chance at a later one.
+   */
+  readonly #pause = (): void => {
+    const keys = [this.#schema ?? this.context, this.context];
+    if (keys.some((key) => paused.has(key))) return;
+    for (const key of keys) paused.add(key);
+    const startMs = webClock.wallNow();
+    for (let left = clockReadsMax; left > 0 && webClock.wallNow() === startMs;) left -= 1;
+  };
 
   /** @throws ProglogError `invalid-value`, with the field `offset` if the record is stored. */
   decode(record: { readonly offset: number | undefined; json(): unknown }): Output {

@@ -7,14 +7,14 @@
  */
 import type { KeyReadRequest } from "../../../common/api/keys/keys.js";
 import { ProglogError } from "../../../common/errors.js";
+import { parseJson } from "../../../common/text/parse-json.js";
 import type { FirstRecords } from "../../core/keys/key-stream.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import type { Deadline } from "../../core/retries.js";
 import { dataPath } from "../bindings.js";
 import { notOfNode } from "../errors.js";
-import { recordOf } from "../record.js";
+import { recordsOf } from "../record.js";
 import type { HttpConsumedRecord } from "../record.js";
-import { toJson } from "../servers.js";
 import type { FetchTransport } from "../transport.js";
 
 type First = FirstRecords<HttpConsumedRecord>;
@@ -46,7 +46,7 @@ export class HttpKeyReads {
     try {
       return await this.#transport.get(path, limits, async (answer) => {
         begun.count += 1;
-        return firstOf(await toJson(answer));
+        return firstOf(await answer.text());
       });
     } catch (error) {
       if (limits.signal.aborted || !(error instanceof ProglogError)) throw error;
@@ -57,8 +57,10 @@ export class HttpKeyReads {
   }
 }
 
-function firstOf(page: unknown): First {
-  const { messages, next, endOffset } = Object(page) as Readonly<Record<string, unknown>>;
+function firstOf(json: string): First {
+  const { messages, next, endOffset } = Object(parseJson(json)) as Readonly<
+    Record<string, unknown>
+  >;
   if (!Array.isArray(messages) || typeof next !== "number") throw notOfNode();
-  return { records: messages.map((one) => recordOf(one)), isWhole: next >= Number(endOffset) };
+  return { records: recordsOf(messages, json), isWhole: next >= Number(endOffset) };
 }
