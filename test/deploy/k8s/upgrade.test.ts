@@ -94,7 +94,7 @@ describe("an older release", () => {
 
   test("isn't told to scale to 0 if that would delete its volumes", async () => {
     const { namespace } = await installedFirst({ "persistence.retention.whenScaled": "Delete" });
-    const refusal = String(await namespace.upgrade(next).catch(String));
+    const refusal = await namespace.upgrade(next).catch(String);
     expect(refusal).toContain("would delete every volume");
     expect(refusal).not.toContain("--replicas=0");
   });

@@ -95,8 +95,10 @@ class Shop {
 
 test("a cluster of the last release is upgraded node by node, and goes back", async (context) => {
   const checkout = await buildLastRelease();
-  if (typeof checkout !== "string")
-    return skipWithout(context, checkout.lacks, "the last release can't be built");
+  if (typeof checkout !== "string") {
+    skipWithout(context, checkout.lacks, "the last release can't be built");
+    return;
+  }
   const { Client } = (await import(join(checkout, "dist/index.js"))) as typeof Library;
   const { HttpClient } = (await import(join(checkout, "dist/client/http.js"))) as typeof Http;
   cluster = await TestCluster.start({ checkout });
@@ -109,9 +111,9 @@ test("a cluster of the last release is upgraded node by node, and goes back", as
     grpc: new Client({ servers }),
     http: new HttpClient({ servers: [gateway.httpUrl] }),
   };
-  onTestFinished(
-    async () => void (await Promise.all([clients.grpc.close(), clients.http.close()])),
-  );
+  onTestFinished(async () => {
+    await Promise.all([clients.grpc.close(), clients.http.close()]);
+  });
   const shops = Object.entries(clients).map(([name, client]) => new Shop(name, client));
   await Promise.all(shops.map(async (shop) => shop.start()));
 

@@ -209,7 +209,7 @@ test.each([
     "record-too-large",
     "not_applied",
   ],
-  [status.UNIMPLEMENTED, "The server does not implement it", "not-found", null],
+  [status.UNIMPLEMENTED, "The server does not implement it", "not-found", "not_applied"],
   [status.UNKNOWN, "what?", "outcome-unknown", "unknown"],
   // grpc-js reports this if the server ends the connection, even after it got the request.
   [status.RESOURCE_EXHAUSTED, "Bandwidth exhausted", "outcome-unknown", "unknown"],
