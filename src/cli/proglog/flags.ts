@@ -151,6 +151,16 @@ export function textOf(split: SplitArguments, flag: string): string | undefined 
   throw new UsageError(`--${flag} is given ${String(given.length)} times; give it once.`);
 }
 
+/**
+ * Like `textOf`, for a filter that matches everything if it's empty, as it is with an unset shell
+ * variable.
+ */
+export function filterOf(split: SplitArguments, flag: string): string | undefined {
+  const text = textOf(split, flag);
+  if (text !== "") return text;
+  throw new UsageError(`--${flag} is empty, so it would match everything. Leave it out for that.`);
+}
+
 export function isOn(split: SplitArguments, flag: string): boolean {
   const given = split[flag];
   return Array.isArray(given) ? given.at(-1) === true : given === true;

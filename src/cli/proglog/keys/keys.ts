@@ -11,7 +11,7 @@ import { pageLimit } from "../../../common/api/keys/pages.js";
 import { escapeLine } from "../../terminal-text.js";
 import type { ProglogCommand, Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
-import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
+import { filterOf, integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { logRecordOf } from "../records/consume.js";
 import { warnOfPartitions } from "../records/partitions.js";
 import { lineOf } from "../records/record-line.js";
@@ -42,7 +42,7 @@ export const keysCommand: ProglogCommand = {
       .option("json", { boolean: true, describe: "Print each key's newest record as JSON" }),
   plan: (split) => {
     const plan = {
-      keyPrefix: textOf(split, "key-prefix") ?? "",
+      keyPrefix: filterOf(split, "key-prefix") ?? "",
       after: textOf(split, "after") ?? "",
       reverse: isOn(split, "reverse"),
       limit: integerOf(split, "limit", { min: 1, max: Number.MAX_SAFE_INTEGER }) ?? Infinity,

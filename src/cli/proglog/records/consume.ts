@@ -33,7 +33,7 @@ import type { LogRecord } from "../../../common/record.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
-import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
+import { filterOf, integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { Progress } from "../progress.js";
 import { cursorBatchMax, CursorOutput } from "../cursors/output.js";
 import { byArrival, byTime } from "./merge.js";
@@ -189,8 +189,8 @@ function planOf(split: SplitArguments): ConsumePlan {
 
 /** @throws UsageError */
 function searchOf(split: SplitArguments): ConsumePlan["search"] {
-  const [key, keyPrefix] = [textOf(split, "key"), textOf(split, "key-prefix")];
-  const contains = textOf(split, "contains");
+  const [key, keyPrefix] = [textOf(split, "key"), filterOf(split, "key-prefix")];
+  const contains = filterOf(split, "contains");
   if (Buffer.byteLength(contains ?? "") > containsBytesMax) {
     throw new UsageError(`--contains takes at most ${containsBytesMax} bytes.`);
   }
