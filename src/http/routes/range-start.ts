@@ -4,7 +4,6 @@
  */
 import { refuseUnixTime } from "../../common/api/unix-time.js";
 import type { RangeStart } from "../../service/api.js";
-import { offsetAt } from "../../service/keys/search.js";
 import type { Exchange } from "../exchange.js";
 import { invalid } from "../request/json-body.js";
 import type { Query } from "../request/query.js";
@@ -24,8 +23,10 @@ export async function rangeStart(exchange: Exchange, given: Query): Promise<Rang
 async function checkBound({ log, signal }: Exchange, given: Query, name: string): Promise<void> {
   await refuseUnixTime(Number(given.text(name)), {
     name: `The parameter ${name}`,
-    findEnd: async () =>
-      offsetAt(log, { kind: "latest" }, { consistency: given.consistency(), signal }),
+    findEnd: async () => {
+      const latest = { from: { kind: "latest" }, limit: 1, bytesMax: 1 } as const;
+      return (await log.list({ ...latest, consistency: given.consistency(), signal })).endOffset;
+    },
     spell: (time) => `${name}=timestamp:${time}`,
   });
 }
