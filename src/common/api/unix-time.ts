@@ -15,7 +15,7 @@ interface Bound {
   readonly spell: (time: string) => string;
 }
 
-/** The time that a number would be, as seconds or milliseconds since 1970, if it's in this century. */
+/** Reads a number as seconds or milliseconds since 1970, if that gives a time in this century. */
 export function unixTimeOf(offset: unknown): number | undefined {
   if (typeof offset !== "number") return undefined;
   return [offset, offset * 1000].find((ms) => ms >= century.fromMs && ms < century.toMs);
@@ -27,8 +27,8 @@ export async function refuseUnixTime(offset: unknown, bound: Bound): Promise<voi
   if (timeMs === undefined || Number(offset) <= (await bound.findEnd())) return;
   throw new ProglogError(
     "invalid-request",
-    `${bound.name} is ${Number(offset)}, which is read as an offset, and is beyond the end of the ` +
-      `log. For a time, write ${bound.spell(new Date(timeMs).toISOString())}.`,
+    `${bound.name} is ${Number(offset)}, which is read as an offset, and is beyond the end ` +
+      `of the log. For a time, write ${bound.spell(new Date(timeMs).toISOString())}.`,
     { outcome: null },
   );
 }

@@ -135,11 +135,12 @@ const claim = jsonRoute({
   path: "/logs/{name}/cursors/{cursor}/claim",
   operation: "changeCursor",
   operationId: "claimCursor",
-  summary: "Claim a cursor, so that nobody else can move it",
+  summary: "Claim a cursor, so that no other consumer can move it",
   description:
     "A request with the epoch of a claim renews that claim. A request without an epoch makes a " +
     "new claim, and waits up to waitMs while somebody else holds the cursor. The claim lasts " +
-    "for leaseMs, or for 30 seconds.",
+    "for leaseMs, or for 30 seconds. After that, it can be renewed until somebody else claims " +
+    "the cursor.",
   body: {
     required: ["holder"],
     properties: {

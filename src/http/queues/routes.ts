@@ -117,7 +117,11 @@ const put = jsonRoute({
     properties: {
       ...ids,
       ...queueSettings,
-      from: { oneOf: [{ type: "string", enum: ["earliest", "latest"] }, integer] },
+      from: {
+        oneOf: [{ type: "string", enum: ["earliest", "latest"] }, integer],
+        description:
+          "The first job of a new queue. Required once any queue of the log has finished a job",
+      },
       ifNew: { ...flag, description: "Leave the settings of an existing queue as they are" },
     },
   },

@@ -53,8 +53,8 @@ export const filterNames = ["offsets", "key", "keyPrefix"] as const;
 export interface DeadFilter extends JobFilter, Pick<JobSelection, "error"> {}
 
 /**
- * Returns the filter of a change. Refuses `undefined`, a list, a set or a promise, which would select
- * all jobs.
+ * Returns the filter of a change. Refuses `undefined`, a list, a set or a promise, which would
+ * select all jobs.
  *
  * @param argumentCount Tells `cancel(undefined)` from `cancel()`.
  */

@@ -16,7 +16,8 @@ export const atomicCallsMax = 64;
 
 /** For the error of a second append with the same job or record in `after`. */
 export const secondAfterAdvice =
-  'Only one append can use a record or a job as "after". To append to several logs, use produceAtomic.';
+  'Only one append can use a record or a job as "after". ' +
+  "To append to several logs, use produceAtomic.";
 
 /** The records for one log, and its conditions. */
 export interface RequestPart<Records = Uint8Array> {
