@@ -35,7 +35,7 @@ async function onErased({ key }) {
   });
 }
 
-const options = { cursor: "database", exclusive: true, max: 500, onErased };
+const options = { cursor: "database", max: 500, onErased };
 for await (const records of sales.batches(options)) {
   await insert(records.map(({ offset, key, data }) => ({ ...data, id: offset, key })));
   await records.at(-1).commit();

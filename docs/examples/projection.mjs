@@ -22,7 +22,7 @@ async function project(tx, list) {
 // If sales are keyed by customer, erasing a customer's sales also erases the total.
 const onErased = ({ key }) => totals.erase(key);
 
-for await (const list of sales.batches({ cursor: "totals", exclusive: true, max: 500, onErased })) {
+for await (const list of sales.batches({ cursor: "totals", max: 500, onErased })) {
   await client.transaction((tx) => project(tx, list), { after: list.at(-1) });
 }
 await client.close();

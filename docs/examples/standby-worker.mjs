@@ -18,7 +18,7 @@ async function handle(record) {
 const stop = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => stop.abort());
 
-const options = { cursor: "worker", exclusive: true, follow: true, signal: stop.signal };
+const options = { cursor: "worker", follow: true, signal: stop.signal };
 try {
   for await (const record of client.consume(options)) {
     await handle(record);
