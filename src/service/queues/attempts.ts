@@ -7,8 +7,7 @@
  * connection.
  *
  * Invariants, which keep such a job from becoming dead: after an expired lease, a last attempt
- * comes first in its answer. An only attempt that expires behind other jobs is followed by another.
- * A last attempt goes only to a call that has just arrived.
+ * comes first in its answer. A last attempt goes only to a call that has just arrived.
  * Tested in `test/unit/service/queues/attempts.test.ts`: "a job that is taken ahead: %s".
  */
 import { jobErrorBytesMax } from "../../common/api/queues/job-error.js";
@@ -91,11 +90,11 @@ interface FailureContext {
 
 /** What a job becomes after a failed attempt: a retry, or dead. */
 export function afterFailure(
-  lease: Pick<Lease, "offset" | "attempt" | "hash" | "wasBehindOthers">,
+  lease: Pick<Lease, "offset" | "attempt" | "hash">,
   failure: Failure,
   { settings, rules = {}, parked, isSuspect, keptLease, nowMs, random }: FailureContext,
 ): ParkedJob {
-  const { offset, attempt, hash, wasBehindOthers = false } = lease;
+  const { offset, attempt, hash } = lease;
   const level = parked === undefined ? priorityRankOf(rules.priority) : (parked.level ?? 0);
   const { attempts: attemptsMax = parked?.attemptsMax, backoffMs = settings.backoffMs } = rules;
   const job: ParkedJob = {
@@ -112,8 +111,7 @@ export function afterFailure(
   if (failure.giveUp === true) return { ...job, state: "dead" };
   if (failure.retryMs !== undefined)
     return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };
-  const mayNeverHaveRun = failure === expiry && attempt === 1 && wasBehindOthers;
-  const isLast = attempt >= (attemptsMax ?? settings.attempts) && !mayNeverHaveRun;
+  const isLast = attempt >= (attemptsMax ?? settings.attempts);
   // The job didn't run alone, so another one may have caused the crash.
   if (isLast && failure === crash && !isSuspect) return { ...job, attempts: attempt - 1 };
   if (isLast) return { ...job, state: "dead" };

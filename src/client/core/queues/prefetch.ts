@@ -37,7 +37,7 @@ export class Prefetch {
   /** Handlers that were quick since the last slow one. */
   #quickRun = 0;
   #batchMax = 1;
-  /** True if the queue limits all workers. Prefetched jobs would use up its limits. */
+  /** True if prefetched jobs would use up the queue's limits, or risk their only attempt. */
   #isLimited = false;
   /** From the last answer, because the setting can change at any time. */
   #hasTenants = false;

@@ -188,7 +188,7 @@ export interface Taken<Item = JobRecord> {
   readonly turn: string;
   /** The worker's leases whose jobs were cancelled. It should stop them, and then release them. */
   readonly cancelled?: readonly string[] | undefined;
-  /** True if the queue has `activeMax` or `startsMax`, so the worker shouldn't take jobs ahead. */
+  /** True if the queue has a limit or only one attempt, so the worker shouldn't take jobs ahead. */
   readonly isLimited?: boolean | undefined;
   /** True if the queue has tenants, so the worker should settle a job before it takes another. */
   readonly hasTenants?: boolean | undefined;

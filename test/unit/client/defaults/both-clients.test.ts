@@ -56,7 +56,7 @@ describe.for(clientKinds)("%s", (kind) => {
     await log.endOffset();
     const texts = ['{"id":1234567890123456789,"message":[1.0,"\\u00e9\\\\\\"},"]}', "1e3", '"\\/"'];
     for (const [nth, text] of texts.entries()) {
-      const body = `{"message":${text},"key":"k${nth}","headers":{"message":"h"}}`;
+      const body = `{"message":${text},"json":true,"key":"k${nth}","headers":{"message":"h"}}`;
       await node.call("POST", `/logs/${kind}-texts/data`, body);
     }
     const table = await log.table();

@@ -125,3 +125,30 @@ test("a worker with laxer options runs with the stored settings", async () => {
   expect(await lax.job(0, { waitMs: 10_000 })).toMatchObject({ outcome: "done" });
   await worker.close();
 });
+
+test("apply doesn't create a queue that repeats jobs, even with force", async () => {
+  const { client, log, run } = await mailWorld();
+  await run("senders", () => undefined);
+  const renamed = { logs: { mails: { queues: { mailers: {} } } } };
+  await expect(client.apply(renamed, { force: true, prune: true })).rejects.toMatchObject(repeats);
+  expect(await log.queues()).toMatchObject([{ name: "senders" }]);
+});
+
+test("no job with one attempt runs twice if its worker dies", async () => {
+  const { cluster, connect, log, queue } = await mailWorld();
+  await log.produceBatch(Array<string>(100).fill("payout"));
+  const runs: number[] = [];
+  const dying = connect();
+  const pay = async ({ offset }: { offset: number }) => {
+    runs.push(offset);
+    if (runs.length < 50) return;
+    cluster.partition([dying]);
+    await new Promise(() => undefined);
+  };
+  const payers = dying.log("mails").queue("payers", { attempts: 1 });
+  payers.work(pay, { concurrency: 10, onError: () => 0 });
+  await cluster.advance(1000);
+  queue("payers").work(({ offset }) => void runs.push(offset), { concurrency: 10 });
+  await cluster.advance(60_000);
+  expect(runs.sort((one, other) => one - other)).toEqual([...Array(100).keys()]);
+});

@@ -30,8 +30,7 @@ test.each([
   ["a last attempt after an expiry comes first", 2, 2, expiry.error, first, "dead"],
   ["an earlier attempt may be behind others", 2, 3, expiry.error, behind, "retry"],
   ["a job that has run may be behind others", 2, 2, "failed", behind, "dead"],
-  ["an only attempt behind others gets a second", 1, 1, undefined, behind, "retry"],
-  ["that second attempt isn't behind others", 2, 1, expiry.error, behind, "only-first"],
+  ["an only attempt behind others gets no second", 1, 1, undefined, behind, "dead"],
   ["an only attempt that comes first gets no second", 1, 1, undefined, first, "dead"],
   ["a last attempt needs a new call", 2, 2, "failed", old, "only-to-a-new-call"],
   ["an earlier attempt takes an old call", 1, 2, undefined, old, "retry"],
@@ -56,7 +55,7 @@ test.each([
   ["a crash spares a last attempt", 3, crash, {}, ["retry", 2, 0]],
   ["a crash ends a suspect", 3, crash, { isSuspect: true }, ["dead", 3, 0]],
 ])("after a failure: %s", (_, attempt, failure, more, expected) => {
-  const lease = { offset: 0, hash: 0, attempt, wasBehindOthers: true };
+  const lease = { offset: 0, hash: 0, attempt };
   const { state, attempts, atMs } = afterFailure(lease, failure, { ...usual, ...more });
   expect([state, attempts, atMs]).toEqual(expected);
 });
