@@ -9,7 +9,7 @@ import type { Deadline } from "../retries.js";
 
 /** How long the cluster keeps a share without a renewal, by default. */
 const leaseMsDefault = 30_000;
-/** The longest pause between renewals. A quarter of the lease is used if that is less. */
+/** The longest pause between renewals. A third of the lease is used if that is less. */
 const renewMsMax = 5000;
 
 interface LeaseParts {
@@ -61,7 +61,10 @@ export class Lease {
   #renewLater(): void {
     const { calls, isAlive } = this.#parts;
     const { signal } = this.#stopping;
-    this.#timer = calls.parts.clock.setTimer(Math.min(renewMsMax, this.#leaseMs / 4), () => {
+    const { clock } = calls.parts;
+    const everyMs = Math.min(renewMsMax, Math.floor(this.#leaseMs / 3));
+    // A process renews all its claims together, so that they share messages and confirmations.
+    this.#timer = clock.setTimer(everyMs - (Math.floor(clock.now()) % everyMs), () => {
       // Claims don't expire while there is no leader. So if this renewal fails, it's enough to wait
       // for the next one.
       void calls
