@@ -7,43 +7,69 @@
  * input, with those defaults, and without the fields that the schema ignores.
  */
 import { parseJson } from "../../../common/text/parse-json.js";
-import { json } from "../options/record-input.js";
-import type { JsonValue } from "../options/record-input.js";
+import { json, JsonValue } from "../options/record-input.js";
 
 type Fields = Record<string, unknown>;
 type Path = string[];
 
 export interface Appended {
-  /** What the program has passed, and its JSON. */
+  /** What the program has passed. */
   readonly data: unknown;
-  readonly value: JsonValue;
-  /** Runs the schema. @throws if the value doesn't fit. */
+  /** The schema's output for `asRead(data)`. */
+  readonly output: unknown;
+  /** Runs the schema. Returns `unfit` if the value doesn't fit. */
   readonly parse: (value: unknown) => unknown;
   /** Is called before the schema runs for the second time. */
   readonly pause: () => void;
 }
 
-/**
- * @returns The value to store, or else the path of a field that would differ at each read.
- * @throws what `parse` throws for the input.
- */
-export function storedFormOf({ data, value, parse, pause }: Appended): JsonValue | Path {
-  const output = parse(parseJson(value.text));
-  if (differenceOf(output, data) === undefined) return value;
-  const changeIn = ({ text }: JsonValue): Path | undefined =>
-    differenceOf(parse(parseJson(text)), output);
-  const readsBack = (form: JsonValue | undefined): form is JsonValue =>
-    form !== undefined && unlessThrown(() => changeIn(form) === undefined) === true;
-  const whole = unlessThrown(() => json(output));
-  if (whole?.text === value.text) return value;
+export const unfit = Symbol("unfit");
+
+/** Returns the value to store, or else the path of a field that would differ at each read. */
+export function storedFormOf({ data, output, parse, pause }: Appended): JsonValue | Path {
+  const stored = (form: unknown): JsonValue => new JsonValue(JSON.stringify(form));
+  if (differenceOf(output, data) === undefined) return stored(data);
   pause();
+  const readsBack = (form: unknown): boolean =>
+    unlessThrown(() => differenceOf(parse(asRead(form)), output) === undefined) === true;
   // A null would delete the record's key.
-  if (whole?.text !== "null" && readsBack(whole)) return whole;
-  const fitted = unlessThrown(() => fittedInput(value, output, parse));
-  return readsBack(fitted) ? fitted : (changeIn(value) ?? value);
+  if (output !== null && readsBack(output)) return stored(output);
+  const fitted = unlessThrown(() => fittedInput(data, output, parse));
+  if (fitted !== undefined && readsBack(fitted)) return stored(fitted);
+  const again = parse(asRead(data));
+  // A rule such as "in the future" may refuse a second run.
+  return (again === unfit ? undefined : differenceOf(again, output)) ?? stored(data);
 }
 
-/** A schema may refuse its own output, and that may have no JSON. */
+/**
+ * Returns a copy of a value, as a reader gets it from JSON. For plain data, that is several times
+ * quicker than writing and parsing it.
+ *
+ * @throws if `json()` would refuse the value.
+ */
+export function asRead(value: unknown): unknown {
+  if (typeof value === "string" || typeof value === "boolean" || value === null) return value;
+  if (typeof value === "number" && Number.isFinite(value)) return value + 0;
+  if (!isObject(value) || "toJSON" in value) return parseJson(json(value).text);
+  if (Array.isArray(value)) {
+    const items: unknown[] = [];
+    for (const item of value) items.push(isOmitted(item) ? null : asRead(item));
+    return items;
+  }
+  if (value.constructor !== Object || "then" in value) return parseJson(json(value).text);
+  const fields: Fields = {};
+  for (const name of Object.keys(value)) {
+    if (name === "__proto__") return parseJson(json(value).text);
+    if (!isOmitted(value[name])) fields[name] = asRead(value[name]);
+  }
+  return fields;
+}
+
+function isOmitted(part: unknown): boolean {
+  return part === undefined || typeof part === "function" || typeof part === "symbol";
+}
+
+/** A schema may throw for its own output, and that may have no JSON. */
 function unlessThrown<T>(step: () => T): T | undefined {
   try {
     return step();
@@ -57,7 +83,7 @@ interface LoneField {
   readonly parent: Fields;
   readonly name: string;
   /** Its value, if it's from the output. */
-  readonly added?: JsonValue;
+  readonly added?: unknown;
   /** True if it's from the input, and no other field of its object can have absorbed it. */
   readonly isDropped?: boolean;
 }
@@ -68,23 +94,19 @@ interface LoneField {
  *
  * @returns Undefined if the input is right as it is.
  */
-function fittedInput(
-  { text }: JsonValue,
-  output: unknown,
-  parse: Appended["parse"],
-): JsonValue | undefined {
-  const probe = parseJson(text);
+function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): unknown {
+  const probe = asRead(data);
   const probed = [...loneFieldsIn(probe, output)];
   if (probed.length === 0) return undefined;
   const read = new Set<number>();
   for (const [nth, { parent, name, added }] of probed.entries()) {
-    const part = added === undefined ? parent[name] : parseJson(added.text);
+    const part = added === undefined ? parent[name] : added;
     const get = (): unknown => (read.add(nth), part);
     // A strict schema mustn't see a field that it computes.
     Object.defineProperty(parent, name, { get, enumerable: added === undefined });
   }
   parse(probe);
-  const input = parseJson(text);
+  const input = asRead(data);
   for (const [nth, { parent, name, added, isDropped }] of [
     ...loneFieldsIn(input, output),
   ].entries()) {
@@ -92,7 +114,7 @@ function fittedInput(
     if (added === undefined && (isDropped === true || !read.has(nth)))
       Reflect.deleteProperty(parent, name);
   }
-  return json(input);
+  return input;
 }
 
 function* loneFieldsIn(input: unknown, output: unknown): Generator<LoneField, void> {
@@ -105,7 +127,7 @@ function* loneFieldsIn(input: unknown, output: unknown): Generator<LoneField, vo
     else yield { parent: input, name, isDropped: isSubset };
   }
   for (const name of outputs.filter((one) => !Object.hasOwn(input, one))) {
-    const added = unlessThrown(() => json(output[name]));
+    const added = unlessThrown(() => asRead(output[name]));
     if (added !== undefined) yield { parent: input, name, added };
   }
 }

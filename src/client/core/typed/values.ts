@@ -5,6 +5,7 @@
  * For that, the schema checks the value as JSON gives it back (stored-form.ts).
  */
 import { ProglogError } from "../../../common/errors.js";
+import { parseJson } from "../../../common/text/parse-json.js";
 import { errorIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
@@ -12,7 +13,7 @@ import type { LogLookup } from "../log-lookup.js";
 import { json } from "../options/record-input.js";
 import type { JsonValue } from "../options/record-input.js";
 import { webClock } from "../web-system.js";
-import { storedFormOf } from "./stored-form.js";
+import { asRead, storedFormOf, unfit } from "./stored-form.js";
 
 interface Issue {
   readonly message: string;
@@ -59,14 +60,16 @@ export class Values<Input, Output> {
 
   /** @throws ProglogError `invalid-value` */
   encode(data: Input): JsonValue {
-    let value: JsonValue;
+    if (this.#schema === undefined) return this.#json(data);
+    let input: unknown;
     try {
-      value = json(data);
-    } catch (cause) {
-      throw this.#invalidValue(ProglogError.from(cause).message, undefined, cause);
+      input = asRead(data);
+    } catch {
+      // This throws the error that names the path.
+      input = parseJson(this.#json(data).text);
     }
-    if (this.#schema === undefined) return value;
-    const stored = storedFormOf({ data, value, parse: this.#parse, pause: this.#pause });
+    const output = this.#check(input);
+    const stored = storedFormOf({ data, output, parse: this.#parse, pause: this.#pause });
     if (!Array.isArray(stored)) return stored;
     paused.delete(this.#schema);
     paused.delete(this.context);
@@ -77,7 +80,19 @@ export class Values<Input, Output> {
     throw this.#invalidValue(detail, undefined, undefined);
   }
 
-  readonly #parse = (value: unknown): unknown => this.#check(value);
+  #json(data: Input): JsonValue {
+    try {
+      return json(data);
+    } catch (cause) {
+      throw this.#invalidValue(ProglogError.from(cause).message, undefined, cause);
+    }
+  }
+
+  /** Like `#check`, for a schema that is known to be synchronous. Errors are costly. */
+  readonly #parse = (value: unknown): unknown => {
+    const result = this.#schema?.["~standard"].validate(value) as Result<Output>;
+    return result.issues === undefined ? result.value : unfit;
+  };
 
   /**
    * Waits for the next millisecond, once. A schema that adds the current time is then refused at

@@ -4,6 +4,7 @@ import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { z } from "zod";
 
+import { asRead } from "../../../../src/client/core/typed/stored-form.js";
 import { json } from "../../../../src/index.js";
 import { simulated } from "./world.js";
 
@@ -92,4 +93,19 @@ test.for<[string, () => unknown]>([
   for (let nth = 0; nth < 20; nth += 1)
     await expect(log.produce({ a: 1 })).rejects.toThrow("a different made each time");
   expect(await log.endOffset()).toBe(0);
+});
+
+test("a schema checks a value as JSON gives it back", () => {
+  const odd = JSON.parse('{"__proto__":{"a":1}}') as object;
+  const parts = [-0, undefined, () => 1, new Date(0), { a: undefined, b: [null] }, odd, Array(1)];
+  expect(asRead({ parts })).toStrictEqual(JSON.parse(JSON.stringify({ parts })));
+});
+
+test("a log with a schema refuses a lossy value, and names its path", async () => {
+  const { client } = await simulated();
+  const log = client.log("typed", { create: true, schema: z.unknown() });
+  await expect(log.produce({ a: [new Map()] })).rejects.toMatchObject({
+    code: "invalid-value",
+    message: expect.stringContaining("a Map at a.0") as unknown,
+  });
 });
