@@ -37,6 +37,7 @@ import { ConnectionLimit } from "./connection-limit.js";
 import { listenersOf } from "./grpc-internals.js";
 import { Health } from "./health.js";
 import { allowResets, enlargeServerWindow, serverChannelOptions } from "./http2-window.js";
+import { dropLongDeadlines } from "./long-deadlines.js";
 import { partialMessageInterceptor } from "./partial-messages.js";
 import { addReflection } from "./reflection.js";
 
@@ -144,6 +145,7 @@ export class RpcServer {
     for (const listener of listenersOf(this.#server)) {
       this.#port.attach(listener);
       limit.attach(listener);
+      dropLongDeadlines(listener);
     }
     this.#logger.info({ host, port: bound }, "rpc-listening");
     return { host, port: bound };
