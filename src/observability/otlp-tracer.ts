@@ -65,6 +65,8 @@ const notRecorded = SamplingDecision.NOT_RECORD;
 const drawsMax = 256;
 /** Maximum number of requests to the collector that are in flight. */
 const exportsMax = 30;
+/** Maximum length of a collector's reason in a log event. */
+const reasonLengthMax = 500;
 /** How far the wall clock may fall behind the monotonic one before `#wallMs` is corrected. */
 const driftMsMax = 2;
 
@@ -88,7 +90,7 @@ export class OtlpTracer implements Tracer {
     this.#sampler = samplerOf(settings);
     this.#continuesTraces = settings.continuesTraces;
     const own = { "service.name": "proglog", "service.instance.id": instance, ...resource };
-    const processor = new BatchSpanProcessor(reporting(exporterOf(settings.export), logger), {
+    const processor = new BatchSpanProcessor(reportingExporter(settings.export, logger), {
       maxQueueSize: queue.spansMax,
       maxExportBatchSize: queue.batchSpansMax,
       scheduledDelayMillis: queue.delayMs,
@@ -291,13 +293,31 @@ function samplerOf({ share, followsCallers }: TraceSettings): Sampler {
   return followsCallers ? new ParentBasedSampler({ root }) : root;
 }
 
-/** OpenTelemetry's ready-made exporters are made of the same parts, but read the environment. */
-function exporterOf(settings: ExportSettings): SpanExporter {
+/**
+ * OpenTelemetry's ready-made exporters are made of the same parts, but read the environment.
+ *
+ * @param onRejected Called right before an export succeeds, if the collector has rejected spans.
+ */
+function exporterOf(settings: ExportSettings, onRejected: (why: string) => void): SpanExporter {
   const { url, protocol, headers, compression, timeoutMs, tls } = settings;
-  const [type, serializer] =
+  const [type, format] =
     protocol === "http/json"
       ? ["application/json", JsonTraceSerializer]
       : ["application/x-protobuf", ProtobufTraceSerializer];
+  const serializer: typeof format = {
+    ...format,
+    deserializeResponse: (bytes) => {
+      const response = format.deserializeResponse(bytes);
+      const { rejectedSpans, errorMessage = "" } = response.partialSuccess ?? {};
+      // In JSON, the number is a string.
+      const count = Number.parseInt(String(rejectedSpans), 10);
+      if (count > 0) {
+        const reason = errorMessage.slice(0, reasonLengthMax);
+        onRejected(`The collector rejected ${count} of the spans. ${reason}`.trimEnd());
+      }
+      return response;
+    },
+  };
   // The variable may name only an intermediate authority.
   const trust = { ...tls, allowPartialTrustChain: tls.ca !== undefined };
   const options = {
@@ -313,15 +333,19 @@ function exporterOf(settings: ExportSettings): SpanExporter {
 }
 
 /** Logs that spans are lost, but only once until sending works again. */
-function reporting(exporter: SpanExporter, logger: OtlpTracerParts["logger"]): SpanExporter {
+function reportingExporter(
+  settings: ExportSettings,
+  logger: OtlpTracerParts["logger"],
+): SpanExporter {
   let isFailing = false;
+  let rejection: string | undefined;
+  const exporter = exporterOf(settings, (why) => (rejection = why));
   return {
     export: (spans, done) => {
       exporter.export(spans, (result) => {
-        const { error } = result;
-        if (error !== undefined && !isFailing) {
-          logger.warn({ error: error.message }, "traces-not-sent");
-        }
+        const error = result.error?.message ?? rejection;
+        rejection = undefined;
+        if (error !== undefined && !isFailing) logger.warn({ error }, "traces-not-sent");
         isFailing = error !== undefined;
         done(result);
       });

@@ -28,6 +28,8 @@ interface Scene {
   readonly collector: TraceCollector;
   readonly clock: WallClock;
   readonly warnings: string[];
+  /** The fields of each warning. */
+  readonly fields: object[];
 }
 
 async function start(settings: Readonly<Record<string, string>> = {}): Promise<Scene> {
@@ -36,12 +38,18 @@ async function start(settings: Readonly<Record<string, string>> = {}): Promise<S
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
   const clock = new WallClock();
   const warnings: string[] = [];
-  const logger = { warn: (_: object, event: string) => void warnings.push(event) };
+  const fields: object[] = [];
+  const logger = {
+    warn: (given: object, event: string): void => {
+      fields.push(given);
+      warnings.push(event);
+    },
+  };
   const tracer = await openTracer({ otlpEndpoint: collector.url, nodeName: "n1" }, clock, logger);
   vi.unstubAllEnvs();
   if (tracer === undefined) throw new Error("traces are off");
   onTestFinished(() => collector.close());
-  return { tracer, collector, clock, warnings };
+  return { tracer, collector, clock, warnings, fields };
 }
 
 const request: TracedRequest = { name: "GET /Data", traceparents: [], mayStart: true };
@@ -58,6 +66,25 @@ test("each time that the collector begins to fail, it's logged once", async () =
   }
   await tracer.close(1000);
   expect(warnings).toEqual(["traces-not-sent", "traces-not-sent"]);
+});
+
+test.each([
+  [
+    "http/json",
+    '{"partialSuccess":{}}',
+    '{"partialSuccess":{"rejectedSpans":"1","errorMessage":"full"}}',
+  ],
+  ["http/protobuf", "\x0a\x00", "\x0a\x08\x08\x01\x12\x04full"],
+])("spans that the collector rejects are logged once, with %s", async (protocol, fine, partial) => {
+  const { tracer, collector, fields } = await start({ OTEL_EXPORTER_OTLP_PROTOCOL: protocol });
+  for (const answer of [fine, partial, partial, fine]) {
+    collector.answer = answer;
+    const { length } = collector.bodies;
+    tracer.begin(request)?.end();
+    await expect.poll(() => collector.bodies.length, { interval: 1 }).toBe(length + 1);
+  }
+  await tracer.close(1000);
+  expect(fields).toEqual([{ error: "The collector rejected 1 of the spans. full" }]);
 });
 
 test("the collector's authority may be an intermediate one", async () => {

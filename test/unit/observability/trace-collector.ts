@@ -58,6 +58,8 @@ export class TraceCollector {
   last: { readonly path: string; readonly headers: IncomingHttpHeaders } | undefined;
   /** The status of the answers. With 0, there are none. */
   status = 200;
+  /** The body of the answers. */
+  answer = "{}";
   readonly #server: Server;
 
   private constructor() {
@@ -73,7 +75,7 @@ export class TraceCollector {
         if (type === "application/json") this.#take(body);
         if (this.status === 0) return;
         response.writeHead(this.status, { "content-type": "application/json" });
-        response.end("{}");
+        response.end(this.answer);
       });
     });
   }
