@@ -25,6 +25,7 @@ export class ClusterGuard {
   /** Why the last request has failed, if a retry may succeed. */
   lastError: ProglogError | undefined;
   readonly #fetch: typeof fetch;
+  readonly #problemOf: (response: Response) => Promise<ProglogError>;
   /**
    * Servers of another origin whose answers don't show the header. A proxy may have CORS rules of
    * its own there, and the browser would then refuse to send a request with the header.
@@ -37,6 +38,8 @@ export class ClusterGuard {
     { clock, warn }: Pick<ChoiceParts<Ballot>, "clock" | "warn">,
   ) {
     this.#fetch = send;
+    const hasOtherServers = urls.length > 1;
+    this.#problemOf = async (response) => problemFrom(response, { clock, hasOtherServers });
     const ask = async (server: string, signal: AbortSignal) => this.#ballotOf(server, signal);
     this.choice = new ClusterChoice({ clock, servers: () => urls, ask, warn });
   }
@@ -73,7 +76,7 @@ export class ClusterGuard {
     });
     if (response.status >= 500) choice.noteFailure();
     onAnswer?.(response);
-    const problem = response.ok ? undefined : await problemFrom(response);
+    const problem = response.ok ? undefined : await this.#problemOf(response);
     this.lastError = problem?.retryable === true ? problem : undefined;
     const { callerClusterId, clusterId } = problem?.fields ?? {};
     const told = this.#idIn(server, response) ?? (callerClusterId === id ? clusterId : null);

@@ -2,6 +2,7 @@
  * Turns failed HTTP requests into `ProglogError`s. An error that a node described keeps its code,
  * outcome and fields. Otherwise, the outcome of a write is unknown, unless a proxy has refused it.
  */
+import type { Clock } from "../../common/clock.js";
 import { isErrorCode, ProglogError } from "../../common/errors.js";
 import type { ErrorFields, Outcome } from "../../common/errors.js";
 import { parseJson } from "../../common/text/parse-json.js";
@@ -12,8 +13,22 @@ const tooLarge = [413, 414, 431];
 /** The statuses with which a proxy refuses a path that it doesn't pass on. */
 const notPassedOn = [400, 401, 403, 404, 405, 501];
 
-/** Reads the error from a response that isn't a success. Never rejects. */
-export async function problemFrom(response: Response): Promise<ProglogError> {
+/** The longest `Retry-After` that a client obeys in full. */
+const retryAfterMsMax = 60_000;
+
+/**
+ * Reads the error from a response that isn't a success. Never rejects.
+ *
+ * The error has `retryAfterMs` only if the client must wait that long. That holds for the status
+ * 429. With 503, a node always asks for a second, but an election often ends sooner. A proxy's 503
+ * may be about one node, so it counts only if the client has no other server.
+ */
+export async function problemFrom(
+  response: Response,
+  { clock, hasOtherServers }: { readonly clock: Clock; readonly hasOtherServers: boolean },
+): Promise<ProglogError> {
+  const isLimited = response.status === 429;
+  const wait = retryAfterOf(response.headers, clock);
   const body: unknown = await response
     .text()
     .then(parseJson)
@@ -38,13 +53,22 @@ export async function problemFrom(response: Response): Promise<ProglogError> {
     // The answer isn't from a node, but perhaps from a proxy. So it isn't known whether the request
     // was applied.
     const sentence = `The server answered ${String(response.status)}.`;
-    return new ProglogError("unavailable", sentence, { outcome: "unknown", fields });
+    const options = { fields, ...((isLimited || !hasOtherServers) && wait) };
+    return new ProglogError("unavailable", sentence, { outcome: "unknown", ...options });
   }
   return new ProglogError(code, String(detail), {
     outcome: (outcome ?? null) as Outcome | null,
     retryable: retryable === true,
     fields: rest as ErrorFields,
+    ...(isLimited && wait),
   });
+}
+
+/** The header has a number of seconds, or a date (RFC 9110 §10.2.3). */
+function retryAfterOf(headers: Headers, clock: Clock): { retryAfterMs: number } | undefined {
+  const text = headers.get("retry-after") ?? "";
+  const ms = /^[\d.]+$/.test(text) ? Number(text) * 1000 : Date.parse(text) - clock.wallNow();
+  return ms > 0 ? { retryAfterMs: Math.min(ms, retryAfterMsMax) } : undefined;
 }
 
 /** Wraps what `fetch` has thrown, which doesn't name the server. */
