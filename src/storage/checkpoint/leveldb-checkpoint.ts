@@ -18,7 +18,7 @@ import { nextTurn } from "../../common/callbacks.js";
 import type { Clock } from "../../common/clock.js";
 import type { Steps } from "../../common/work-budget.js";
 import type { Disk } from "../disk/disk.js";
-import { levelDbError, NodeDisk } from "../disk/node-disk.js";
+import { levelDbError, makePrivate, NodeDisk } from "../disk/node-disk.js";
 import type { Checkpoint, CheckpointStore } from "./checkpoint.js";
 import { readDatabase } from "./leveldb/database.js";
 import { RowChanges } from "./row-changes.js";
@@ -123,6 +123,8 @@ export class LevelDbCheckpointStore implements CheckpointStore {
     this.#hasFailed = true;
     await this.#write(level, checkpoint);
     this.#hasFailed = false;
+    // LevelDB starts new files as the database grows. Until now, only their directory hid them.
+    await makePrivate(this.#path);
   }
 
   async #reopen(): Promise<Level> {
@@ -131,6 +133,7 @@ export class LevelDbCheckpointStore implements CheckpointStore {
     const disk = new NodeDisk(dirname(path), "read");
     // While a full disk keeps LevelDB from opening, the files aren't read again for each try.
     this.#found ??= await readCheckpointFiles(disk, basename(path), this.#clock);
+    await disk.makeDirectory(basename(path));
     if (this.#isClosed) throw new Error("the checkpoint store is closed");
     this.#saved = [];
     this.#sum = this.#found.sum;
@@ -138,6 +141,9 @@ export class LevelDbCheckpointStore implements CheckpointStore {
     this.#level = level;
     try {
       await level.open();
+      await makePrivate(path);
+      // LevelDB has renamed CURRENT without a sync, and `readDatabase` relies on that rename.
+      await disk.syncDirectory(basename(path));
       await complete(level, this.#found);
       return level;
     } catch (error) {
@@ -190,6 +196,7 @@ export class LevelDbCheckpointStore implements CheckpointStore {
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#level?.close();
+    await makePrivate(this.#path);
   }
 }
 
