@@ -8,6 +8,7 @@ import type { LogTrim } from "../../state-machine/log-table.js";
 import type { Background } from "../background.js";
 import type { Replica } from "../replica.js";
 import type { Kept, LogTrims, RetentionLimits } from "./log-trims.js";
+import { retentionOf } from "./retention-of.js";
 
 /** Maximum logs per trim entry. An entry is applied in one step, and may have to open each log. */
 const entryLogsMax = 500;
@@ -58,9 +59,7 @@ export class Retention {
   /** Returns a log's two retention limits. Copying whole rows would be slow with 10 000 logs. */
   #keptBy(log: number): Kept {
     const { replica, options } = this.#parts;
-    const { retentionBytes = options().retentionBytes, retentionMs = options().retentionMs } =
-      replica.state.logTable.settingsOf(log) ?? {};
-    return { log, retentionBytes, retentionMs };
+    return { log, ...retentionOf(replica.state.logTable.settingsOf(log), options) };
   }
 
   async #check(): Promise<void> {

@@ -72,11 +72,35 @@ test("an erasure that waits for a member is reported, and its jobs aren't lost o
   expect(await findings()).toEqual([]);
 });
 
-test.each(["users", "default"])("the compacted log %s shouldn't inherit retention", async (log) => {
-  const world = await start(
-    { compact: true },
-    { nodes: 1, log, options: { retentionMs: minuteMs } },
-  );
+const withRetention = { nodes: 1, options: { retentionMs: minuteMs, segmentBytes: 2 ** 20 } };
+
+test.each([
+  ["users", true],
+  ["users", false],
+  ["default", false],
+])("the compacted log %s has only its own retention; new: %s", async (log, compact) => {
+  const world = await start({ compact }, { ...withRetention, log });
+  await world.set({ compact: true });
+  expect(await world.describe()).toMatchObject({ retentionMs: 0 });
+  expect(explainCleaning(world.core().cleaning.facts())).toEqual([]);
+  for (const key of ["a", "b", "c", "d"]) await world.add({ key, value: Buffer.alloc(600_000) });
+  await world.cluster.advance(3 * minuteMs);
+  expect(await world.describe()).toMatchObject({ startOffset: 0 });
+  await world.set({ retentionMs: 2 * minuteMs });
+  const isTrimmed = () => world.core().replica.logs.boundsOf(world.id).startOffset > 0;
+  await world.cluster.until(isTrimmed, { timeoutMs: 120 * minuteMs });
+});
+
+test("turning compaction on keeps a log's own retention", async () => {
+  const world = await start({ retentionMs: 2 * minuteMs }, withRetention);
+  expect((await world.set({ compact: true })).log.retentionMs).toBe(2 * minuteMs);
+  await world.set({ compact: false, retentionMs: minuteMs });
+  const { log } = await world.set({ compact: true, retentionMs: minuteMs });
+  expect(log.retentionMs).toBe(minuteMs);
+});
+
+test("a compacted log with a copy of the node's retention is reported", async () => {
+  const world = await start({ compact: true, retentionMs: minuteMs }, withRetention);
   const codes = () => explainCleaning(world.core().cleaning.facts()).map(({ code }) => code);
   expect(codes()).toEqual(["compaction-with-retention"]);
   for (const retentionMs of [0, 2 * minuteMs]) {
