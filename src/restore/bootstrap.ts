@@ -25,6 +25,7 @@ import { noFormation, writeIdentity } from "../storage/identity.js";
 import { UsageError } from "../common/usage-error.js";
 import { defaultLogName } from "../state-machine/log-table.js";
 import { withAdvancedCounters } from "./advance-counters.js";
+import { refuseExpiredLogs } from "./expired-logs.js";
 import { createRaftLog, restoredTerm } from "./offline-logs.js";
 import { RestoreSpace } from "./restore-space.js";
 
@@ -38,7 +39,10 @@ export interface BootstrapParts {
   readonly disk: Disk;
   /** Opens the checkpoints in the directory. Called after the directory is locked. */
   readonly openCheckpoints: () => Promise<CheckpointStore>;
-  /** False: the restored logs keep everything, whatever their retention and compaction were. */
+  /**
+   * False: the restored logs keep everything, whatever their retention and compaction were.
+   * Undefined: they keep their retention, but the restore is refused if that would empty a log.
+   */
   readonly keepsRetention?: boolean | undefined;
   /** True if the new cluster replaces the one that was saved. By default, it's a copy. */
   readonly replacesSource?: boolean | undefined;
@@ -95,7 +99,7 @@ async function checkEmpty(disk: Disk, log: SavedLog | undefined): Promise<boolea
  * @param plan `bytes` is the space that the logs are already known to need.
  * @param write Writes the commit logs durably, and returns their state as `bootstrapState` makes
  *   it.
- * @throws ProglogError `disk-full`; DiskError; what `write` throws.
+ * @throws UsageError; ProglogError `disk-full`; DiskError; what `write` throws.
  */
 export async function bootstrapCluster<Written extends { readonly checkpoint: Checkpoint }>(
   parts: BootstrapParts,
@@ -111,6 +115,7 @@ export async function bootstrapCluster<Written extends { readonly checkpoint: Ch
     await createRaftLog(parts, restoredTerm);
     const written = await write(space);
     const state = written.checkpoint;
+    if (parts.keepsRetention === undefined) await refuseExpiredLogs(parts, state);
     const checkpoint = parts.keepsRetention === false ? withoutRetention(state) : state;
     const checkpoints = await parts.openCheckpoints();
     try {

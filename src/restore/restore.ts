@@ -36,6 +36,7 @@ import {
   withUnlimitedRetention,
 } from "./bootstrap.js";
 import type { BootstrapParts, RestoredIds } from "./bootstrap.js";
+import { refuseExpiredLogs } from "./expired-logs.js";
 import { restoredTerm } from "./offline-logs.js";
 import { RestoreSpace } from "./restore-space.js";
 import { writeCluster, writeLog } from "./restore-writing.js";
@@ -161,14 +162,17 @@ async function writeAdded(
   start: Checkpoint,
   log: SavedLog,
 ): Promise<Pick<Restored, "backup" | "checkpoint">> {
+  const number = start.named?.nextLog ?? 1;
   try {
     const space = new RestoreSpace(await parts.disk.freeBytes(), parts.raftLogFileBytes);
     space.check(parts.backupBytes ?? 0);
     const checkpoint = await writeLog(writingOf(parts, space), start, log);
-    return { checkpoint, backup: await parts.backup.finish() };
+    const backup = await parts.backup.finish();
+    if (parts.keepsRetention === undefined) await refuseExpiredLogs(parts, checkpoint, number);
+    return { checkpoint, backup };
   } catch (error) {
     // If the removal fails, a node deletes the files when it starts.
-    await parts.disk.removeTree(logDirectory(start.named?.nextLog ?? 1)).catch(() => undefined);
+    await parts.disk.removeTree(logDirectory(number)).catch(() => undefined);
     throw error;
   }
 }

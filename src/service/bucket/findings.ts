@@ -79,7 +79,7 @@ const faultTexts: Readonly<Record<BucketFault, readonly [what: string, action: s
     "is full",
     "Raise its quota. Or lower --backup-keep-ms on all nodes, and run proglog bucket expire. The " +
       "newest base backup still holds deleted records. Only --backup-keep-ms 0 frees that space, " +
-      "but it deletes the whole backup, so run proglog backup --all first.",
+      "but it deletes the whole backup, so run proglog backup FILE first.",
   ],
   "not-found": ["lacks an object", "Run proglog bucket check, and find out what deletes objects."],
 };

@@ -47,7 +47,14 @@ hostTest("a directory and a backup are read without writing to them", ["mount"],
   try {
     for (let at = 0; at < 5; at += 1) await node.client.produce(`record ${at}`);
     const server = ["--server", node.rpcAddr];
-    await run([process.execPath, join(bin, "proglog.js"), "backup", backup, ...server]);
+    await run([
+      process.execPath,
+      join(bin, "proglog.js"),
+      "backup",
+      backup,
+      "--log=default",
+      ...server,
+    ]);
     expect(await inspect()).toContain(isRunning);
     expect(await compare()).toContain(isRunning);
   } finally {

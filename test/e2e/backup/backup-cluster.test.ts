@@ -212,9 +212,10 @@ describe("through pipes", () => {
   });
 });
 
-test("a backup without --all and --log says which logs it leaves out", async () => {
-  const { code, stderr } = await proglog(["backup", "one.backup", ...server]);
-  expect([code, stderr]).toEqual([0, expect.stringMatching(/200 other logs \(inputs, .*--all/)]);
+test("a backup without --log has the whole cluster", async () => {
+  const { code, stdout, stderr } = await proglog(["backup", "plain.backup", "--json", ...server]);
+  expect([code, stderr]).toEqual([0, ""]);
+  expect(JSON.parse(String(stdout))).toMatchObject({ logCount: 201 });
   const chosen = await proglog(["backup", "one.backup", "--log", "default", ...server]);
   expect(chosen).toMatchObject({ code: 0, stderr: "" });
 });

@@ -103,7 +103,10 @@ async function fill(client: Client): Promise<void> {
 
 async function backUp(name: string, options: Partial<BackupOptions> = {}): Promise<BackupSummary> {
   const servers = cluster.nodes.map((node) => node.rpcAddr);
-  return backup({ file: join(directory, name), servers, ...options }, context());
+  return backup(
+    { file: join(directory, name), servers, logName: "default", ...options },
+    context(),
+  );
 }
 
 /** Restores a backup to the directory of a new node, without starting the node. */
@@ -230,7 +233,7 @@ describe("a backup of a cluster that is being written to", () => {
     const file = join(directory, "killed.backup");
     const servers = cluster.nodes.map((node) => node.rpcAddr);
     const again = await backup(
-      { file, servers },
+      { file, servers, logName: "default" },
       {
         ...context(stop),
         // Called while the copy is in progress.
@@ -299,7 +302,7 @@ test("logs whose records have all expired keep their ends, also on a node that j
     (await old.client.logs()).some((log) => log.startOffset === 3) ? true : undefined,
   );
   const servers = [old.rpcAddr];
-  await backUp("expired-all", { servers, all: true });
+  await backUp("expired-all", { servers, logName: undefined });
   expect(await backUp("expired-short", { servers, logName: "short" })).toMatchObject({ count: 0 });
   // The default log keeps its newest segment for long, so its empty backup is made here.
   await keepBackup(locationOf(join(directory, "expired-default")), systemRandom, async (sink) => {
@@ -333,7 +336,7 @@ describe("backup", () => {
     const around = context();
     const file = join(directory, "json.backup");
     const servers = [cluster.node(0).rpcAddr];
-    const summary = await backup({ file, servers, json: true }, around);
+    const summary = await backup({ file, servers, logName: "default", json: true }, around);
     expect(around.printed).toHaveLength(1);
     const { takenMs, ...rest } = summary;
     const takenAt = new Date(takenMs).toISOString();
@@ -355,9 +358,9 @@ describe("backup", () => {
     const servers = cluster.nodes.map((node) => node.rpcAddr);
     const file = join(directory, "stopped.backup");
     const showProgress = (): void => around.stop.abort(new Error("asked to stop"));
-    await expect(backup({ file, servers }, { ...around, showProgress })).rejects.toThrow(
-      "asked to stop",
-    );
+    await expect(
+      backup({ file, servers, logName: "default" }, { ...around, showProgress }),
+    ).rejects.toThrow("asked to stop");
     expect(readdirSync(directory).filter((name) => name.startsWith("stopped"))).toEqual([]);
   });
 

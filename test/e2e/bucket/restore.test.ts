@@ -344,7 +344,12 @@ test("restore names the cluster that has replaced the chosen one, even in a dry 
   expect(await restore("--cluster", id, "--dry-run", "--until", "-1h")).toMatchObject({ code: 1 });
   expect(existsSync(unused)).toBe(false);
 
-  const done = await restore("--cluster", first.id, "--replace", "--json");
+  expect(await restore("--cluster", first.id, "--replace")).toMatchObject({
+    code: 2,
+    err: warning,
+  });
+  expect(existsSync(unused)).toBe(false);
+  const done = await restore("--cluster", first.id, "--replace", "--until", "-1ms", "--json");
   expect(done).toMatchObject({ code: 0, err: warning });
   expect(JSON.parse(done.out)).toMatchObject({ replacedBy: [id] });
 });

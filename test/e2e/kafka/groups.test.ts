@@ -171,12 +171,13 @@ test("a group's offsets are cursors, which show its lag, can be reset, and are b
   expect(groups).toMatchObject([{ state: "Empty", members: [] }]);
 });
 
-test("a backup of one log says that its topic has other partitions", async () => {
+test("a backup of one log refuses a topic with several partitions", async () => {
   await create("partly");
   const words = ["backup", join(cluster.directory, "partly.backup"), "--log", "partly"];
   const server = ["--server", cluster.node(0).rpcAddr];
-  const { stderr } = await promisify(execFile)(process.execPath, [bin, ...words, ...server]);
-  expect(stderr).toContain("only partition 0 of the topic partly");
+  const saving = promisify(execFile)(process.execPath, [bin, ...words, ...server]);
+  const stderr = expect.stringContaining("The topic partly has") as string;
+  await expect(saving).rejects.toMatchObject({ code: 2, stderr });
 });
 
 test("kcat and both Python clients go on where the one before has stopped", async (context) => {

@@ -74,7 +74,7 @@ export class DisasterRecovery {
       const backup = await this.#loseAfter(async (leader) => this.#backUp(leader));
       const { segmentBytes } = this.#world.plan.options;
       const { founder, tool } = this.#emptyFounder();
-      await restore({ ...tool, backup, segmentBytes });
+      await restore({ ...tool, backup, segmentBytes, keepsRetention: true });
       return founder;
     },
     bucket: async () => {
@@ -85,7 +85,12 @@ export class DisasterRecovery {
       });
       const { founder, tool } = this.#emptyFounder();
       const bucket = site.view("restore", tool.clock);
-      await restoreFromBucket({ ...tool, bucket, clusterId: objects.clusterId });
+      await restoreFromBucket({
+        ...tool,
+        bucket,
+        clusterId: objects.clusterId,
+        keepsRetention: true,
+      });
       return founder;
     },
     recovery: async () => {

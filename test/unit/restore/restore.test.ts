@@ -335,6 +335,39 @@ async function logsOf(started: Started): Promise<unknown> {
   return (await settled(started, started.life.core.logs.list({ limit: 9 }))).logs;
 }
 
+describe("a log with retention by age", () => {
+  const retentionMs = 60_000;
+  const clockAt = (wallMs: number) => Object.assign(manualClock(), { wallNow: () => wallMs });
+  const log = { name: "orders", retentionBytes: 0, retentionMs };
+  const late = async (): Promise<Given> => ({
+    backup: await backupOf(batches, 0, log),
+    clock: clockAt(lateMs + 2 * retentionMs),
+  });
+
+  test("is refused if all its records have expired, and leaves nothing", async () => {
+    const disk = quickDisk();
+    await expect(restored(disk, await late())).rejects.toThrow(/log orders .*--no-retention/);
+    expect(await disk.list("")).toEqual([]);
+    await restored(disk);
+    await expect(restored(disk, await late())).rejects.toThrow(UsageError);
+    expect((await new SimulatedCheckpoints(disk).load())?.named?.logs).toEqual([]);
+  });
+
+  test.each([true, false])("is restored with keepsRetention: %s", async (keepsRetention) => {
+    const disk = quickDisk();
+    const { checkpoint } = await restored(disk, { ...(await late()), keepsRetention });
+    expect(checkpoint.named?.logs[0]?.row.retentionMs).toBe(keepsRetention ? retentionMs : 0);
+    // The choice isn't asked for again when another log is added.
+    await restored(disk, { logName: "other", clock: clockAt(lateMs + 2 * retentionMs) });
+  });
+
+  test("needs no choice while its last record is recent", async () => {
+    const disk = quickDisk();
+    await restored(disk, { ...(await late()), clock: clockAt(lateMs + 1000) });
+    await startOn(disk);
+  });
+});
+
 describe("a backup of one log", () => {
   const settings = { retentionBytes: 7 * mebibyte, retentionMs: 0, keys: true };
 

@@ -13,29 +13,24 @@ import { bucketFlags } from "../bucket/bucket-flags.js";
 import { isBucketAddress } from "../bucket/bucket-options.js";
 import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
-import { logFlag } from "../flags.js";
 import { progressLine } from "./backup-progress.js";
 import type { BackupContext } from "./backup.js";
 
+const text = { string: true, nargs: 1 } as const;
+
 const backupFlags = {
-  all: { boolean: true, describe: "Copy the whole cluster: logs, cursors and queues" },
-  log: logFlag,
-  from: {
-    string: true,
-    nargs: 1,
-    describe: "First offset to copy (default: the start of the log)",
-  },
+  all: { boolean: true, describe: "Copy the whole cluster, which is the default" },
+  log: { ...text, describe: "Copy only this log, without its cursors and queues" },
+  from: { ...text, describe: "With --log: first offset to copy (default: its start)" },
   json: { boolean: true, describe: "Print the result as JSON" },
 } as const satisfies Readonly<Record<string, Options>>;
-
-const text = { string: true, nargs: 1 } as const;
 
 /** The values of these flags are checked like the options of a node. */
 const restoreFlags = {
   "data-dir": { ...text, demandOption: true, describe: "New or empty directory for the data" },
   log: { ...text, describe: "Log to restore into (default: the saved one)" },
   replace: { boolean: true, describe: "Replace the saved cluster: clients never return to it" },
-  retention: { boolean: true, describe: "Restore retention; --no-retention keeps all records" },
+  retention: { boolean: true, describe: "Let old records expire; --no-retention keeps all" },
   "node-name": { ...text, describe: "Name of the node (default: the host name)" },
   "segment-bytes": { ...text, describe: "Segment size (default: as saved, or 64 MiB)" },
   "advertise-rpc-addr": { ...text, describe: "gRPC address of the node, if you know it" },
@@ -56,19 +51,16 @@ export const backupCommand: ProglogCommand = {
   takesLog: true,
   summary: "Copy a cluster or a log into a file",
   examples: [
-    ["proglog backup monday.backup --all", "the whole cluster"],
-    ["proglog backup - --all | gzip > monday.gz", "through a pipe"],
+    ["proglog backup monday.backup", "the whole cluster"],
+    ["proglog backup - | gzip > monday.gz", "through a pipe"],
     ["proglog backup orders.backup --log orders", "one log"],
-    ["proglog backup monday.backup --from 5000", "the default log, from an offset"],
+    ["proglog backup new.backup --log orders --from 5000", "from an offset"],
   ],
   addFlags: (yargs) => yargs.options(backupFlags),
   plan: (split) => async (session) => {
     const { backup, backupOptions } = await import("./backup.js");
     const { servers, secrets, discovery, timeoutMs } = session;
-    const given = backupOptions(split, servers);
-    const isChosen = split["log"] !== undefined || session.logName !== "default";
-    const logName = isChosen && given.all !== true ? session.logName : undefined;
-    const options = { ...given, secrets, discovery, timeoutMs, logName };
+    const options = { ...backupOptions(split, servers), secrets, discovery, timeoutMs };
     const output = {
       openOutput: () => outputOf(session),
       syncOutput: session.context.syncStdout,

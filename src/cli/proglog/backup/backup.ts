@@ -13,7 +13,6 @@ import { hasCode } from "../../../client/core/errors.js";
 import { backOffBeforeRetry } from "../../../client/core/retry-backoff.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { SecretOptions } from "../../../client/grpc/secrets.js";
-import { partitionOf, topicOf } from "../../../common/api/log-description.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
@@ -23,6 +22,7 @@ import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js"
 import { isTrimmedError } from "../../../storage/commit-log/trimmed.js";
 import { isRefusal } from "../../../wire/call-errors.js";
 import { credentialsWith } from "../../../wire/credentials.js";
+import { textOf } from "../flags.js";
 import { gatewayHint } from "../gateway-hint.js";
 import { fileOf, keepBackup, locationOf, pipeName, withDiskErrors } from "./backup-location.js";
 import { BackupProgress, roundBytes } from "./backup-progress.js";
@@ -35,8 +35,6 @@ import { removeAbandonedTempFiles } from "./temp-files.js";
 const startsMax = 5;
 /** The pause before the nodes are asked again, after all have failed. */
 const roundPauseMs = 250;
-/** Maximum number of logs that the warning names. */
-const namesMax = 5;
 
 export interface BackupOptions {
   readonly file: string;
@@ -47,9 +45,7 @@ export interface BackupOptions {
   readonly discovery?: boolean | undefined;
   /** How long to wait for the cluster. */
   readonly timeoutMs?: number | undefined;
-  /** True: copy the whole cluster. */
-  readonly all?: boolean | undefined;
-  /** Default: the log `default`, with a warning if there are others. */
+  /** The one log to copy. Default: the whole cluster. */
   readonly logName?: string | undefined;
   /** First offset to copy; default: the start of the log. */
   readonly from?: number | undefined;
@@ -80,11 +76,15 @@ export function backupOptions(
   if (given !== undefined && from === undefined) {
     throw new UsageError(`--from can't be ${JSON.stringify(given)}; it takes an offset.`);
   }
-  const all = split["all"] === true;
-  if (all && (given !== undefined || split["log"] !== undefined)) {
+  // PROGLOG_LOG doesn't apply. Otherwise a variable for other commands would shrink the backup.
+  const logName = textOf(split, "log");
+  if (split["all"] === true && (from !== undefined || logName !== undefined)) {
     throw new UsageError("--all saves every log from its start; leave out --log and --from.");
   }
-  return { file: fileOf(split), servers, all, from, json: split["json"] === true };
+  if (from !== undefined && logName === undefined) {
+    throw new UsageError("--from is an offset of one log; name that log with --log.");
+  }
+  return { file: fileOf(split), servers, logName, from, json: split["json"] === true };
 }
 
 /** What `backup` needs from the process. */
@@ -146,7 +146,7 @@ export type Saved = BackupSummary | (BackupSummary & ClusterCounts);
  */
 export async function backup(options: BackupOptions, context: CopyContext): Promise<Saved> {
   const { clock, random, signal, print, note, showProgress } = context;
-  const { file, servers, secrets, discovery, timeoutMs, logName, all } = options;
+  const { file, servers, secrets, discovery, timeoutMs, logName } = options;
   const target = targetOf(file, context);
   const connection = { servers, secrets, discovery, timeoutMs };
   const source = new LogSource({ ...connection, logName, clock, random, signal });
@@ -158,10 +158,10 @@ export async function backup(options: BackupOptions, context: CopyContext): Prom
       note(`Waiting for a node to send records, or for ${destination} to take them.`),
     );
     const copying = { ...context, options, source, target, progress, clusterId };
-    const saved = await (all === true ? saveCluster(copying) : saveLog(copying));
+    const saved = await (logName === undefined ? saveCluster(copying) : saveLog(copying));
     progress.end();
     const say = file === pipeName ? note : print;
-    say(options.json === true ? jsonOf(file, saved) : textOf(file, saved));
+    say(options.json === true ? jsonOf(file, saved) : lineOf(file, saved));
     return saved;
   } finally {
     progress.end();
@@ -226,8 +226,6 @@ async function saveLog(copying: Copying): Promise<Saved> {
     const { startOffset, endOffset } = rangeOf(await source.bounds(), options.from);
     const origin = { clusterId, startOffset, takenMs: clock.wallNow() };
     const described = await source.describe();
-    if (starts === 1 && options.logName === undefined) await warnOfOthers(copying);
-    else if (starts === 1) await warnOfPartitions(copying);
     try {
       return await target.keep(async (sink) => {
         const writer = new BackupWriter(sink, random, origin, { kind: "log", log: described.log });
@@ -241,23 +239,6 @@ async function saveLog(copying: Copying): Promise<Saved> {
       if (!isOvertaken || starts === startsMax || !target.canStartAgain()) throw error;
     }
   }
-}
-
-async function warnOfOthers({ source, note }: Copying): Promise<void> {
-  const { names, hasMore } = await source.others();
-  if (names.length === 0) return;
-  const count = `${hasMore ? "at least " : ""}${counted(names.length, "other log")}`;
-  const some = `${names.slice(0, namesMax).join(", ")}${names.length > namesMax ? ", …" : ""}`;
-  const left = `It leaves out ${count} (${some}) and all cursors and queues`;
-  note(`This backup has only the default log. ${left}. Use --all to save the whole cluster.`);
-}
-
-async function warnOfPartitions({ options, source, note }: Copying): Promise<void> {
-  const topic = topicOf(options.logName ?? "");
-  const { names } = await source.others(`${topic}~`);
-  if (names.length === 0 && topic === options.logName) return;
-  const what = `only partition ${partitionOf(options.logName ?? "")} of the topic ${topic}`;
-  note(`This backup has ${what}. Use --all to save all partitions.`);
 }
 
 interface Range {
@@ -285,7 +266,7 @@ function jsonOf(file: string, saved: Saved): string {
   return JSON.stringify({ file, ...range, ...rest, takenAt: new Date(takenMs).toISOString() });
 }
 
-function textOf(file: string, saved: Saved): string {
+function lineOf(file: string, saved: Saved): string {
   const name = file === pipeName ? "Saved" : `${file}:`;
   const what = "logCount" in saved ? countsText(saved) : recordsText(saved);
   return `${name} ${what}, ${roundBytes(saved.bytes)}, from cluster ${saved.clusterId}`;

@@ -20,7 +20,7 @@ import type { Checkpoint, DefaultRetention } from "../../../storage/checkpoint/c
 import { LevelDbCheckpointStore } from "../../../storage/checkpoint/leveldb-checkpoint.js";
 import { NodeDisk } from "../../../storage/disk/node-disk.js";
 import { quoted } from "../../shell-quoting.js";
-import { textOf } from "../flags.js";
+import { isOn, textOf } from "../flags.js";
 import { fileOf, openBackup, pipeName, withDiskErrors } from "./backup-location.js";
 import { BackupProgress } from "./backup-progress.js";
 import { countsText } from "./backup.js";
@@ -39,8 +39,8 @@ export interface RestoreOptions extends Partial<Pick<NodeOptions, (typeof option
   readonly dataDir: string;
   /** The log that gets the records. Default: the one that was saved. */
   readonly logName?: string | undefined;
-  /** False: the restored logs keep everything. */
-  readonly keepsRetention?: boolean;
+  /** `--retention` or `--no-retention`; undefined if the operator hasn't chosen. */
+  readonly keepsRetention?: boolean | undefined;
   /** True if the new cluster replaces the one that was saved. */
   readonly replacesSource?: boolean;
   readonly json?: boolean;
@@ -57,7 +57,7 @@ export function restoreOptions(split: Readonly<Record<string, unknown>>): Restor
   if (dataDir === undefined) throw new UsageError("restore needs --data-dir.");
   const logName = textOf(split, "log");
   const flags = {
-    keepsRetention: split["retention"] !== false,
+    keepsRetention: "retention" in split ? isOn(split, "retention") : undefined,
     replacesSource: split["replace"] === true,
     json: split["json"] === true,
   };
@@ -173,12 +173,12 @@ export function settingsIn({ named }: Checkpoint): (DefaultRetention | undefined
   return [named?.defaultRetention, ...(named?.logs ?? []).map(({ row }) => row)];
 }
 
-/** Warns if records may expire as soon as the node starts. */
+/** Says that the oldest records may expire as soon as the node starts, unless that was chosen. */
 export function* retentionNote(
   settings: readonly (DefaultRetention | undefined)[],
   options: RestoreOptions,
 ): Generator<string, void, undefined> {
-  if (options.keepsRetention !== false && settings.some((one) => (one?.retentionMs ?? 0) > 0)) {
+  if (options.keepsRetention === undefined && settings.some((one) => (one?.retentionMs ?? 0) > 0)) {
     const remedy = "To keep them, restore with --no-retention.";
     yield `Retention was restored too: the node deletes expired records when it starts. ${remedy}`;
   }

@@ -118,6 +118,7 @@ export async function restoreBucket(
     firstPatienceMs: timeoutMs,
     onWait: note,
     onSuccessors: (chosenId: string, successors: Successors): void => {
+      refuseOutdated(chosenId, successors, options);
       for (const line of successorNotes(chosenId, successors)) note(line);
     },
   };
@@ -141,6 +142,23 @@ export async function restoreBucket(
   );
   for (const line of notesOf(restored, options)) note(line);
   print(options.json === true ? jsonOf(restored, options) : lineOf(restored, options));
+}
+
+/**
+ * A runbook may still have the id from before the last failover. With `--replace`, programs would
+ * then move to a cluster that lacks everything since. @throws UsageError
+ */
+function refuseOutdated(
+  chosenId: string,
+  { replacedBy: [latest] }: Successors,
+  { replacesSource, isDryRun, untilMs, beforeEntry }: BucketRestoreOptions,
+): void {
+  const isDeliberate = untilMs !== undefined || beforeEntry !== undefined;
+  if (latest === undefined || replacesSource !== true || isDryRun || isDeliberate) return;
+  throw new UsageError(
+    `Cluster ${chosenId} was replaced by ${latest}, so its backup lacks everything that was ` +
+      `written since. Use --cluster ${latest}. To go back on purpose, choose a time with --until.`,
+  );
 }
 
 /** Warns if the chosen cluster isn't, or may not be, the latest one. */

@@ -76,11 +76,11 @@ describe("cutting a batch", () => {
 describe("flags", () => {
   test("of backup are read into options", () => {
     const servers = ["a:1"];
-    const split = { file: "f", from: "17", json: true };
+    const split = { file: "f", log: "a", from: "17", json: true };
     expect(backupOptions(split, servers)).toEqual({
       file: "f",
       servers,
-      all: false,
+      logName: "a",
       from: 17,
       json: true,
     });
@@ -90,12 +90,17 @@ describe("flags", () => {
   test.each(["-1", "1.5", "latest", "", "9007199254740992"])(
     "of backup don't allow --from %s",
     (from) => {
-      expect(() => backupOptions({ file: "f", from }, [])).toThrow(UsageError);
+      expect(() => backupOptions({ file: "f", log: "a", from }, [])).toThrow(UsageError);
     },
   );
 
   test.each([{ log: "orders" }, { from: "1" }])("of backup don't allow --all with %j", (flag) => {
     expect(() => backupOptions({ file: "f", all: true, ...flag }, [])).toThrow(UsageError);
+  });
+
+  test("of backup name a log only with --log, which --from needs", () => {
+    expect(backupOptions({ file: "f" }, []).logName).toBeUndefined();
+    expect(() => backupOptions({ file: "f", from: "1" }, [])).toThrow("--log");
   });
 
   test.each(["", undefined])("don't allow %j as the file", (file) => {
@@ -110,10 +115,13 @@ describe("flags", () => {
       dataDir: "d",
       segmentBytes: 2 ** 21,
       nodeName: "n",
-      keepsRetention: true,
       replacesSource: false,
       json: false,
     });
+    for (const retention of [true, false, undefined]) {
+      const given = retention === undefined ? split : { ...split, retention };
+      expect(restoreOptions(given).keepsRetention).toBe(retention);
+    }
     expect(() => restoreOptions({ file: "f" })).toThrow("--data-dir");
     expect(() => restoreOptions({ ...split, "segment-bytes": "1" })).toThrow("--segment-bytes");
     expect(() => restoreOptions({ ...split, "node-name": "a b" })).toThrow("--node-name");

@@ -134,6 +134,23 @@ describe("a restore", () => {
     expect(ends).toEqual([3, 203]);
   });
 
+  test("refuses if retention would empty a log, until the operator has chosen", async () => {
+    const source = await startSource({ localBytes: 4000, retentionMs: 3_600_000 });
+    await source.fill(12);
+    await source.cluster.node("n1").stop();
+    await source.restore();
+    const { clock } = source.partsFor(quickDisk());
+    const wallNow = () => clock.wallNow() + 7_200_000;
+    const later = {
+      clock: new Proxy(clock, {
+        get: (_, name) =>
+          name === "wallNow" ? wallNow : (Reflect.get(clock, name) as () => void).bind(clock),
+      }),
+    };
+    await expect(source.restore(later)).rejects.toThrow("--no-retention");
+    await source.restore({ ...later, keepsRetention: true });
+  });
+
   test("replays compaction, and clears it with `keepsRetention: false`", async () => {
     const source = await startSource({ compact: true, localBytes: 5000 });
     await source.fill(12);
