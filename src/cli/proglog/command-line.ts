@@ -24,7 +24,7 @@ import type { Session, RunCommand, ProglogCommand } from "./command.js";
 import { proglogCommands } from "./commands.js";
 import { errorLineOf } from "./error-line.js";
 import { exitCodeMeanings, exitCodeOf, exitCodes } from "./exit-codes.js";
-import { addConnectionFlags, connectionOf, globalGroup, logAdvice } from "./flags.js";
+import { addConnectionFlags, connectionOf, globalGroup, logAdvice, textsOf } from "./flags.js";
 import type { Connection } from "./flags.js";
 import { Output } from "./output.js";
 import type { ProglogContext } from "./process-context.js";
@@ -193,6 +193,15 @@ function refuseIgnoredWords(args: readonly string[], split: SplitArguments): voi
   // Of `erase a --key b`, only one key would be left.
   if (command === "erase" && words.some((word) => /^--key(?:=|$)/.test(word))) {
     throw new UsageError("erase takes one key, without --key.");
+  }
+  // A dash among the values of `produce` would be dropped. Alone, it stands for standard input.
+  const isValue = (at: number): boolean => {
+    const [, flag] = /^--([^=]+)$/.exec(words[at - 1] ?? "") ?? [];
+    return flag === undefined || typeof split[flag] === "boolean";
+  };
+  const hasDash = words.some((word, at) => word === "-" && isValue(at));
+  if (command === "produce" && hasDash && textsOf(split, "value").length > 0) {
+    throw new UsageError("To append a dash, put -- before the values.");
   }
   if (command !== "produce" && ignored.length > 0) {
     throw new UsageError(`${command} takes nothing after --.`);

@@ -199,6 +199,18 @@ export function durationOf(
   throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${range}.`);
 }
 
+/**
+ * Refuses a value, a key or a header that would be stored mangled. Node.js puts U+FFFD in place of
+ * an argument's bytes that aren't UTF-8.
+ *
+ * @throws UsageError
+ */
+export function refuseMangled(split: SplitArguments, remedy = ""): void {
+  const texts = ["_", "value", "key", "header"].flatMap((name) => textsOf(split, name));
+  if (!texts.some((text) => text.includes("\ufffd"))) return;
+  throw new UsageError(`An argument isn't UTF-8. Convert it to UTF-8${remedy}.`);
+}
+
 /** Reads a repeated `name=value` flag into an object. @throws UsageError */
 export function pairsOf(split: SplitArguments, flag: string): Readonly<Record<string, string>> {
   const pairs = new Map<string, string>();

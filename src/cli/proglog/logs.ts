@@ -2,13 +2,13 @@
  * `proglog logs`: lists, shows, creates, changes, compacts and deletes logs.
  *
  * The leader decides whether a change is possible. `set` and `delete` fail if the log doesn't
- * exist. Otherwise, a typo in `set` would create a log.
+ * exist. Otherwise, a typo in `set` would create a log. `create` never changes a log that exists.
  */
 import type { Argv } from "yargs";
 
 import { readValue } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
-import { logSettings, settingNames, spelled } from "../../common/api/log-settings.js";
+import { logSettings, pickSettings, settingNames, spelled } from "../../common/api/log-settings.js";
 import type { SettingName } from "../../common/api/log-settings.js";
 import { UsageError } from "../../common/usage-error.js";
 import type { Client } from "../../client/client.js";
@@ -67,10 +67,11 @@ type Action =
       readonly dryRun: boolean;
       readonly force: boolean;
     }
+  | { readonly type: "create"; readonly name: string; readonly settings: LogSettings }
   | Change;
 
 type Change =
-  | { readonly type: "create" | "set"; readonly name: string; readonly settings: LogSettings }
+  | { readonly type: "set"; readonly name: string; readonly settings: LogSettings }
   | { readonly type: "delete"; readonly name: string };
 
 export const logsCommand: ProglogCommand = {
@@ -160,7 +161,7 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     const { client, timeoutMs, stopping: signal, output, context } = session;
     const limits = { timeoutMs, signal };
     if (action.type === "list") {
-      const logs = await client.logs({ ...limits, prefix: action.prefix });
+      const logs = await client.logs({ ...limits, prefix: action.prefix ?? "" });
       const lines = isJsonPrinted ? [JSON.stringify(logs)] : logLines(logs);
       for (const line of lines) await output.line(line);
       if (!isJsonPrinted && logs.some(isPartition)) {
@@ -178,7 +179,13 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     } else if (action.type === "compact") {
       await compact(action.name, isJsonPrinted, session);
     } else {
-      const { log, what, partitions = 1 } = await change(action, client, limits);
+      const {
+        log,
+        what,
+        partitions = 1,
+      } = await (action.type === "create"
+        ? create(action.name, action.settings, session)
+        : change(action, client, limits));
       await output.line(isJsonPrinted ? JSON.stringify(log) : `${what} ${log.name} (${log.id})`);
       if (partitions > 1 && what !== "kept") {
         context.complain(`This covers all ${partitions} partitions of the topic ${log.name}.`);
@@ -232,26 +239,41 @@ async function compact(name: string, isJsonPrinted: boolean, session: Session): 
   context.complain(`This covers all ${covered.length} partitions of the topic ${name}.`);
 }
 
-/** @returns The log, what was done with it, and the number of partitions of its topic. */
-async function change(
-  action: Change,
-  client: Client,
-  limits: AdminOptions,
-): Promise<{
+interface Changed {
   readonly log: LogDescription;
-  readonly what: string;
+  readonly what: "created" | "changed" | "kept" | "deleted";
+  /** The number of partitions of the log's topic. */
   readonly partitions?: number | undefined;
-}> {
+}
+
+/** @throws ProglogError `unsafe-change` if the log exists, and differs in a given setting. */
+async function create(name: string, given: LogSettings, session: Session): Promise<Changed> {
+  const { client, timeoutMs, stopping: signal } = session;
+  // Loading the client's code at the start would slow down the help.
+  const { calls } = (await import("../../client/core/log-base.js")).partsOf(client);
+  const { logDifference } = await import("../../client/core/apply/differences.js");
+  const settings = pickSettings(given);
+  const { log, isNew } = await calls.run({ timeoutMs, signal }, [], async (limits) =>
+    calls.ask("putLog", { log: name, settings, ifNew: true }, limits),
+  );
+  const { fields = {} } = logDifference(log, settings) ?? {};
+  const flags = settingNames.filter((one) => one in fields).map((one) => `--${spelled(one, "-")}`);
+  if (flags.length === 0) return { log, what: isNew ? "created" : "kept" };
+  const what = `The log ${name} already exists, and differs in ${flags.join(", ")}`;
+  const detail = `${what}. To change it, use proglog logs set.`;
+  throw new ProglogError("unsafe-change", detail, { retryable: false });
+}
+
+async function change(action: Change, client: Client, limits: AdminOptions): Promise<Changed> {
   const { type, name } = action;
   const logs = await client.logs({ ...limits, prefix: name });
-  const known = type === "create" ? logs.find((log) => log.name === name) : named(logs, name);
+  const known = named(logs, name);
   const partitions = partitionCounts(logs).get(name);
   if (type === "delete") {
     await client.deleteLog(name, limits);
-    return { log: named(logs, name), what: "deleted", partitions };
+    return { log: known, what: "deleted", partitions };
   }
   const log = await client.createLog(name, { ...action.settings, ...limits });
-  if (known === undefined) return { log, what: "created" };
   const isSame = settingsText(log) === settingsText(known);
   return { log, what: isSame ? "kept" : "changed", partitions };
 }

@@ -347,16 +347,16 @@ describe("the cluster", () => {
     await cluster.untilVoters(3);
   });
 
-  test("bench announces its appends, makes exactly that many, and measures them", async () => {
+  test("bench announces its appends, measures them, and leaves no records", async () => {
     const start = await endOffset();
     const { out, err } = await run(0, ["bench", "--records", "500", "--size", "10", "--json"]);
-    expect(err).toBe("proglog: Appending 500 records of 10 bytes to the log; they stay in it.\n");
+    expect(err).toMatch(/^proglog: Appending 500 records of 10 bytes to the temporary log \S+\n$/);
     const result = JSON.parse(out);
     expect(result).toMatchObject({ records: 500, size: 10, inFlight: 1000 });
     for (const name of ["recordsPerSecond", "p50Ms", "p99Ms"]) {
       expect(result[name]).toBeGreaterThan(0);
     }
-    expect(await endOffset()).toBe(start + 500);
+    expect(await endOffset()).toBe(start);
     const table = await run(0, ["bench", "--records", "20", "--in-flight", "1"]);
     expect(table.out).toMatch(/^records\/s {2}\d+\np50 .* ms\np99 .* ms\n$/);
   });

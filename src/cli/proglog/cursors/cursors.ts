@@ -9,6 +9,7 @@ import type { Argv } from "yargs";
 import { UsageError } from "../../../common/usage-error.js";
 import type { CursorDescription } from "../../../common/api/log-description.js";
 import { present } from "../../../common/assert.js";
+import { ProglogError } from "../../../common/errors.js";
 import { formatDuration } from "../../../common/text/duration.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand, Session } from "../command.js";
@@ -18,7 +19,7 @@ import { isOn, logAdvice, logFlag } from "../flags.js";
 import { notePartition } from "../kafka/partition-notes.js";
 import { escapeLine } from "../queues/lines.js";
 import { logsWithHoles } from "../records/partitions.js";
-import { boundForms, isCountFromEnd, parseBound, pastHoles } from "../records/ranges.js";
+import { bounded, boundForms, isCountFromEnd, parseBound, pastHoles } from "../records/ranges.js";
 import { tableLines } from "../table.js";
 
 type Action =
@@ -137,15 +138,23 @@ async function set(
   const before = all?.find((known) => known.name === name);
   const cursor = await log.setCursor(name, to, { ...limits, reset });
   const isNew = all !== undefined && before === undefined;
+  const isOffset = typeof bound === "number" && bound >= 0;
+  const hasStayed = before?.offset === cursor.offset;
+  if (!reset && !isNew && bound !== "latest") {
+    // A cursor at offset 0 is shown at the oldest record.
+    const from = to === 0 ? "earliest" : to;
+    const range = { log, partition: undefined, from, next: undefined } as const;
+    const wanted = isOffset && bound > 0 ? bound : (await bounded(range, "latest", limits)).next;
+    if (cursor.offset > (wanted ?? Infinity)) {
+      const detail = `${name} is already at offset ${cursor.offset}. Add --reset to move it backwards.`;
+      throw new ProglogError("unsafe-change", detail, { retryable: false });
+    }
+  }
   const text = `${isNew ? `created ${name}, which` : name} is at offset ${cursor.offset}`;
   const json = JSON.stringify(isNew ? { ...cursor, created: true } : cursor);
   await output.line(isJsonPrinted ? json : text);
   if (reset || isNew) return;
-  const isOffset = typeof bound === "number" && bound >= 0;
-  const hasStayed = before?.offset === cursor.offset;
-  if (isOffset ? cursor.offset > bound : hasStayed && bound !== "latest") {
-    context.complain(`Nothing changed: add --reset to move ${name} backwards.`);
-  } else if (hasStayed) {
+  if (hasStayed) {
     context.complain(`Nothing changed: ${name} was already there.`);
   } else if (!isOffset && cursor.consumers === undefined) {
     context.complain("If its consumer is running, restart it. Only shared consumers skip ahead.");

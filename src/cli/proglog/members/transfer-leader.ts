@@ -50,7 +50,10 @@ async function transfer(
     unconfirmed = error;
   }
   const leader = await newLeader(session, former?.id, unconfirmed);
-  if (unconfirmed !== undefined && id !== undefined && leader.id !== id) throw unconfirmed;
+  if (id !== undefined && leader.id !== id) {
+    const detail = `The leader has handed over, but ${leader.name} leads now. Try again.`;
+    throw unconfirmed ?? new ProglogError("unavailable", detail);
+  }
   const { name, id: leaderId } = leader;
   await output.line(isJsonPrinted ? JSON.stringify({ leader }) : `${name} leads (${leaderId})`);
   return exitCodes.done;

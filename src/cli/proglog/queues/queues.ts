@@ -266,11 +266,6 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   const wanted = action === "set" ? settings : { paused: action === "pause" };
   const after = await queue.set(wanted, limits);
   if (before === undefined || (before.provisional === true && from !== undefined)) {
-    const other = queues.find(({ done, dead }) => done + dead > 0);
-    if (other !== undefined && from === undefined && after.waiting > 0) {
-      const remedy = "To skip them, delete the new queue and create it with --from latest.";
-      context.complain(`${name} repeats the jobs that ${other.name} has run. ${remedy}`);
-    }
     const json = JSON.stringify({ ...after, created: true });
     return print(json, [`created ${name}`, ...statusLines(after)]);
   }
@@ -317,6 +312,12 @@ async function runOnJobs(
     await print(JSON.stringify({ count }), [what]);
     const other = action === "drop" ? "other jobs, add --state" : "delayed jobs, add --delayed";
     const hint = state === "dead" && !("error" in selection) ? ` For ${other}.` : "";
+    // A filter may match nothing, but each offset names a job that the user means.
+    const named = Object.keys(selection).length === 1 ? new Set(selection.offsets).size : 0;
+    if (count < named) {
+      const detail = `There is no ${noun} at ${named - count} of the given offsets.${hint}`;
+      throw new ProglogError("not-found", detail);
+    }
     if (count === 0) context.complain(`Nothing changed: no ${noun} matches.${hint}`);
     return;
   }

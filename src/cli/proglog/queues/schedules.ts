@@ -1,7 +1,8 @@
 /**
  * `proglog schedules`: shows, sets, runs and deletes schedules.
  *
- * `set` replaces the whole schedule. So it needs the rule and the value each time.
+ * A node only replaces whole schedules. So `set` reads the schedule first, and keeps whatever the
+ * command line doesn't give.
  */
 import type { Argv } from "yargs";
 
@@ -12,6 +13,7 @@ import { JsonValue } from "../../../client/grpc/record.js";
 import type {
   ListedSchedule,
   Schedule,
+  ScheduleContent,
   ScheduleRule,
 } from "../../../common/api/queues/schedules.js";
 import { everyMsRange } from "../../../common/api/queues/schedules.js";
@@ -20,7 +22,6 @@ import { mapConcurrent } from "../../../common/map-concurrent.js";
 import { timestampText } from "../../../http/response/representation.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { ProglogCommand, Session } from "../command.js";
-import { noneIfForbidden } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import {
   durationOf,
@@ -29,8 +30,10 @@ import {
   logAdvice,
   logFlag,
   pairsOf,
+  refuseMangled,
   textFlag,
   textOf,
+  textsOf,
 } from "../flags.js";
 import { isJson } from "../json-lines.js";
 import { notePartition } from "../kafka/partition-notes.js";
@@ -42,8 +45,11 @@ const setFlags = {
   "time-zone": { ...textFlag, describe: "set: for --cron; by default UTC" },
   every: { ...textFlag, describe: "set: an interval instead of --cron: 5m" },
   key: { ...textFlag, describe: "set: key of its records; by default its name" },
-  header: { ...textFlag, describe: "set: header as name=value; repeat it for more" },
-  "value-json": { boolean: true, describe: "set: store the value as JSON" },
+  header: { ...textFlag, describe: "set: name=value, repeatable; --no-header drops all" },
+  "value-json": {
+    boolean: true,
+    describe: "set: store the value as JSON; --no-value-json as text",
+  },
 } as const;
 
 const actions = ["list", "show", "set", "run", "delete"];
@@ -63,6 +69,7 @@ export const schedulesCommand: ProglogCommand = {
     ["proglog schedules --log reports", "their next and last runs"],
     ['proglog schedules set daily go --cron "0 6 * * *"', "append go at 06:00 UTC"],
     ["proglog schedules set poll tick --every 5s", "append tick every 5 s"],
+    ["proglog schedules set poll --every 1m", "change only its rule"],
     ["proglog schedules run daily", "append one run now"],
     ["proglog schedules delete poll", "its records stay"],
   ],
@@ -207,42 +214,65 @@ function rowOf(schedule: ListedSchedule, lengthMax = Infinity): string[] {
 
 /** @throws UsageError */
 function setStep(split: SplitArguments, name: string): Step {
-  const { value: text } = split;
-  if (typeof text !== "string") {
-    throw new UsageError("schedules set needs a name, and the value to append on each run.");
-  }
-  if (isOn(split, "value-json") && !isJson(text)) {
-    throw new UsageError(`${JSON.stringify(text)} isn't JSON, which --value-json needs.`);
-  }
-  const value = isOn(split, "value-json") ? new JsonValue(text) : text;
-  const rule = ruleOf(split);
-  const record = { key: textOf(split, "key"), headers: pairsOf(split, "header") };
-  return async ({ client, logName, timeoutMs, stopping: signal }) => {
-    const limits = { timeoutMs, signal };
-    const log = client.log(logName);
-    const before = await log.schedules(limits).catch(noneIfForbidden);
-    const schedule = await log
-      .schedule(name, rule, value, { ...record, ...limits })
+  refuseMangled(split);
+  const givenRule = ruleOf(split);
+  const givenKey = textOf(split, "key");
+  // For --no-header, yargs gives `false`.
+  const pairs = textsOf(split, "header").filter((pair) => pair !== "false");
+  const dropsHeaders = [split["header"]].flat().includes(false);
+  const givenHeaders = pairsOf(dropsHeaders ? { header: pairs } : split, "header");
+  return async (session) => {
+    const { client, logName, timeoutMs, stopping: signal } = session;
+    const old = await withContent({ log: logName, name }, session);
+    const value = valueOf(split, old?.content);
+    const headers = { ...(!dropsHeaders && old?.content?.headers), ...givenHeaders };
+    const options = { key: givenKey ?? old?.key, headers, timeoutMs, signal };
+    const schedule = await client
+      .log(logName)
+      .schedule(name, mergedRule(givenRule, old), value, options)
       .catch(nameFlag);
     const next = `next runs at ${timestampText(schedule.nextMs)}`;
-    return before?.some((known) => known.name === name) === false
+    return old === undefined
       ? [{ ...schedule, created: true }, [`created ${name}, which ${next}`]]
       : [schedule, [`${name} ${next}`]];
   };
 }
 
+/** The given value, or else the stored one. @throws UsageError */
+function valueOf(split: SplitArguments, old: ScheduleContent | undefined): Buffer | JsonValue {
+  const { value: text } = split;
+  const stored = old && Buffer.from(old.message, "base64");
+  const bytes = typeof text === "string" ? Buffer.from(text) : stored;
+  if (bytes === undefined) {
+    throw new UsageError("A new schedule needs a name, and the value to append on each run.");
+  }
+  const isGiven = "value-json" in split;
+  if (!(isGiven ? isOn(split, "value-json") : old?.json === true)) return bytes;
+  const json = bytes.toString();
+  if (isJson(json)) return new JsonValue(json);
+  const why = isGiven
+    ? "which --value-json needs"
+    : "but the schedule's value is. To store text, add --no-value-json";
+  throw new UsageError(`${JSON.stringify(json)} isn't JSON, ${why}.`);
+}
+
 /** @throws UsageError */
 function ruleOf(split: SplitArguments): ScheduleRule {
   const cron = textOf(split, "cron");
-  const timeZone = textOf(split, "time-zone");
   const everyMs = durationOf(split, "every", everyMsRange);
-  if ((cron === undefined) === (everyMs === undefined)) {
-    throw new UsageError("schedules set needs either --cron or --every.");
+  if (cron !== undefined && everyMs !== undefined) {
+    throw new UsageError("Use either --cron or --every.");
   }
-  if (cron === undefined && timeZone !== undefined) {
-    throw new UsageError("--time-zone needs --cron. It has no effect on --every.");
-  }
-  return { cron, timeZone, everyMs };
+  return { cron, timeZone: textOf(split, "time-zone"), everyMs };
+}
+
+/** Fills in what the given rule lacks from the stored one. @throws UsageError */
+function mergedRule(given: ScheduleRule, old: ScheduleRule | undefined): ScheduleRule {
+  const { cron, everyMs } = (given.cron ?? given.everyMs) === undefined ? (old ?? {}) : given;
+  if (cron !== undefined) return { cron, timeZone: given.timeZone ?? old?.timeZone };
+  if (everyMs === undefined) throw new UsageError("A new schedule needs --cron or --every.");
+  if (given.timeZone === undefined) return { everyMs };
+  throw new UsageError("--time-zone needs --cron. It has no effect on --every.");
 }
 
 /**

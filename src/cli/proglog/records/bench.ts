@@ -1,10 +1,12 @@
 /**
- * `proglog bench`: appends records to the log and measures how fast they are acknowledged.
+ * `proglog bench`: appends records and measures how fast they are acknowledged.
  *
- * The records stay in the log, so the command warns about this before it starts.
+ * The records go into a new log, which the command deletes at the end. So no consumer or worker
+ * takes them for real ones.
  */
 import type { Argv } from "yargs";
 
+import type { ClientLog } from "../../../client/grpc/client-log.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
@@ -24,7 +26,7 @@ const defaults = { records: 100_000, size: 100, inFlight: 1000 } as const;
 
 export const benchCommand: ProglogCommand = {
   usage: "bench",
-  summary: "Measure appends (records stay in the log)",
+  summary: "Measure appends in a temporary log",
   examples: [
     ["proglog bench", "100 000 records of 100 bytes"],
     ["proglog bench --records 1000 --in-flight 1", "the latency of single appends"],
@@ -65,12 +67,30 @@ function planOf(split: SplitArguments): BenchPlan {
 }
 
 async function bench(plan: BenchPlan, session: Session): Promise<number> {
+  const { client, stopping: signal, context, timeoutMs } = session;
+  const name = `bench-${context.random.uuid()}`;
+  await client.status({ timeoutMs, signal });
+  // A signal interrupts neither the creation nor the deletion, or the log would be left behind.
+  await client.createLog(name, { timeoutMs });
+  try {
+    context.complain(
+      `Appending ${plan.records} records of ${plan.size} bytes to the temporary log ${name}.`,
+    );
+    const log = client.log(name);
+    // Look the log up first, so that the lookup isn't part of the measurement.
+    await log.endOffset({ timeoutMs, signal });
+    return await measure(plan, log, session);
+  } finally {
+    await client.deleteLog(name, { timeoutMs }).catch((error: unknown) => {
+      context.complain(`The log may be left. To delete it, run proglog logs delete ${name}`);
+      throw error;
+    });
+  }
+}
+
+async function measure(plan: BenchPlan, log: ClientLog, session: Session): Promise<number> {
   const { records, size, isJsonPrinted } = plan;
-  const { client, output, stopping, clock, context, timeoutMs } = session;
-  // Connect first, so that connecting isn't part of the measurement.
-  await client.status({ timeoutMs, signal: stopping });
-  const bytes = `${String(records)} records of ${String(size)} bytes`;
-  context.complain(`Appending ${bytes} to the log; they stay in it.`);
+  const { output, stopping, clock, context } = session;
   const latencies = new Float64Array(records);
   let acknowledged = 0;
   const progress = new Progress(context, () => `${String(acknowledged)} records acknowledged`);
@@ -83,7 +103,7 @@ async function bench(plan: BenchPlan, session: Session): Promise<number> {
       next += 1;
       const sinceMs = clock.now();
       try {
-        await client.produce(value);
+        await log.produce(value);
         latencies[acknowledged] = clock.now() - sinceMs;
         acknowledged += 1;
       } catch (error) {
@@ -97,7 +117,7 @@ async function bench(plan: BenchPlan, session: Session): Promise<number> {
   const seconds = (clock.now() - startMs) / 1000;
   if (failure !== undefined) throw failure.error;
   if (acknowledged < records) {
-    context.complain(`Stopped by a signal: ${String(acknowledged)} records are in the log.`);
+    context.complain(`Stopped by a signal after ${acknowledged} records.`);
     return exitCodes.interrupted;
   }
   const result = resultOf(plan, seconds, latencies.sort());

@@ -62,8 +62,7 @@ function withoutLimits(given: unknown): unknown {
 }
 
 test.each<[string, Call, string]>([
-  ["logs create order", ["createLog", "order", {}], "created order (9)"],
-  ["logs create orders --keys", ["createLog", "orders", { keys: true }], "changed orders (9)"],
+  ["logs set orders --keys", ["createLog", "orders", { keys: true }], "changed orders (9)"],
   [
     "logs set orders-old --no-keys",
     ["createLog", "orders-old", { keys: false }],
@@ -147,4 +146,10 @@ test.each([
   const timeout = id === "a1" ? "200ms" : "20s";
   const ended = await runWith({ cluster }, ["transfer-leader", "b2", "--timeout", timeout]);
   expect(ended.code).toBe(code);
+});
+
+test("transfer-leader fails if another member than the named one takes over", async () => {
+  const ended = await runWith(clientNoting([]), ["transfer-leader", "c3"]);
+  const complaints = [expect.stringContaining("n2 leads now") as string];
+  expect(ended).toEqual({ code: exitCodes.couldNot, complaints, printed: "" });
 });

@@ -1,7 +1,7 @@
 /** An ordinary mistake on the command line destroys nothing, and a mistyped name shows. */
 import { PassThrough } from "node:stream";
 
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
@@ -34,6 +34,8 @@ test.each([
   ...["logs set default --keys=", "queues drop q --delayed --all -- --log other"],
   ...["queues drop q --delayed --offset ''", "queues drop q --delayed --all --key ''"],
   ...["queues drop q --delayed --all --log ''", "cursors set c '' --reset"],
+  ...["produce a - b", "produce --json - b", "produce caf\ufffd", "produce -- caf\ufffd"],
+  ...["produce --key caf\ufffd x", "schedules set s caf\ufffd --every 1h"],
 ])("%s is refused", async (line) => {
   const { code, printed } = await run(line);
   expect([code === exitCodes.done, printed]).toEqual([false, ""]);
@@ -89,4 +91,46 @@ test.each(["show", "dead", "delayed", "pause"])("queues %s creates nothing", asy
   const { complaints } = await run(`queues ${action} typo`);
   expect(complaints).toEqual([expect.stringContaining("unknown-queue")]);
   expect((await run("queues")).printed).not.toContain("typo");
+});
+
+test.each(["--retention-ms 1s", "--compact", "--no-keys"])(
+  "logs create %s fails for a log with other settings, and changes nothing",
+  async (flag) => {
+    await run("logs create orders --keys");
+    const before = await run("logs show orders --json");
+    const complaints = [expect.stringMatching(/exists, and differs in --.*logs set/) as string];
+    const ended = await run(`logs create orders ${flag}`);
+    expect(ended).toEqual({ code: exitCodes.couldNot, complaints, printed: "" });
+    expect(await run("logs show orders --json")).toEqual(before);
+  },
+);
+
+test.each(["0", "earliest", "-1", "2001-01-01T00:00:00Z"])(
+  "cursors set %s fails without --reset",
+  async (to) => {
+    await run("cursors set ahead latest");
+    const complaints = [expect.stringContaining("at offset 1. Add --reset") as string];
+    const ended = await run(`cursors set ahead ${to}`);
+    expect(ended).toEqual({ code: exitCodes.couldNot, complaints, printed: "" });
+  },
+);
+
+test.each(["drop", "retry"])("queues %s fails for a job in another state", async (action) => {
+  const complaints = [expect.stringContaining("no dead job at 1 of the given offsets") as string];
+  const ended = await run(`queues ${action} q --offset 0`);
+  expect(ended).toMatchObject({ code: exitCodes.couldNot, complaints });
+  expect((await run(`queues ${action} q --all`)).code).toBe(exitCodes.done);
+});
+
+test("bench leaves the logs as they were, even if it fails", async () => {
+  const before = await run("logs");
+  expect((await run("bench --records 5")).code).toBe(exitCodes.done);
+  const client = cluster.client();
+  const failure = new Error("no answer");
+  vi.spyOn(Object.getPrototypeOf(client.log("any")) as typeof client, "produce").mockRejectedValue(
+    failure,
+  );
+  onTestFinished(() => void vi.restoreAllMocks());
+  expect((await run("bench --records 5")).code).toBe(exitCodes.couldNot);
+  expect(await run("logs")).toEqual(before);
 });

@@ -89,7 +89,29 @@ test("text with CR line ends is refused", async () => {
 });
 
 test("a blank line of text is a record", async () => {
-  expect(await produce("--key k", "a\n\nb\n")).toHaveProperty("stored", "a\n\nb\n");
+  expect(await produce("--header h=1", "a\n\nb\n")).toHaveProperty("stored", "a\n\nb\n");
+});
+
+test.each(["on\n\n", "\r\non\r\n\r\n", "on\n \t\n", "on\n\r"])(
+  "with --key, the blank lines of %j are skipped",
+  async (input) => {
+    expect(await produce("--key k", input)).toMatchObject({ code: exitCodes.done, stored: "on\n" });
+  },
+);
+
+test.each([
+  ["-", "x\n"],
+  ["--key - a", "a\n"],
+  ["-- a -", "a\n-\n"],
+])("produce %s has a dash that is understood", async (words, stored) => {
+  expect(await produce(words, "x\n")).toMatchObject({ code: exitCodes.done, stored });
+});
+
+test("a key is deleted by an empty argument, but not by a blank line", async () => {
+  const complaints = [expect.stringContaining("To delete the key") as string];
+  const refused = { code: exitCodes.usage, stored: "", complaints };
+  expect(await produce("--key k", "\n")).toMatchObject(refused);
+  expect(await produce("--key k ", "")).toMatchObject({ code: exitCodes.done, stored: "\n" });
 });
 
 test.each([
@@ -122,7 +144,8 @@ const nothing = [expect.stringMatching(/^Nothing changed/) as string];
 test.each([
   ["logs create twice", "logs create twice"],
   ["logs create kept --retention-ms 1d", "logs set kept --retention-ms 24h --no-keys"],
-  ["cursors set back 1", "cursors set back 0"],
+  ["logs create same --keys --retention-ms 1d", "logs create same --retention-ms 24h --no-compact"],
+  ["cursors set first earliest", "cursors set first earliest"],
   ["cursors set same 1", "cursors set same 1 --json"],
 ])("after %s, %s says that nothing changed", async (first, second) => {
   await run("produce a");

@@ -36,7 +36,7 @@ test("set says why nothing has changed, and that a plain consumer doesn't skip",
   const { log, produce, run } = await start();
   await produce(10);
   await log.setCursor("trips", 5);
-  expect((await run("cursors set trips -1h")).complaints.join()).toContain("add --reset");
+  expect((await run("cursors set trips -1h")).complaints.join()).toContain("Add --reset");
   expect((await run("cursors set trips latest")).complaints.join()).toContain("restart it");
   expect((await run("cursors set trips latest")).complaints.join()).toContain("already there");
 });

@@ -130,14 +130,6 @@ test("waiting and active jobs are listed, looked up and cancelled", async () => 
   await worker.close();
 });
 
-test("a new queue says that it repeats the jobs of another one", async () => {
-  const queue = cluster.client().queue("q");
-  queue.work(() => undefined);
-  await queue.job((await queue.add("a")).offset, { waitMs: 1000 });
-  expect((await run("queues set renamed")).complaints.join()).toContain("--from latest");
-  expect((await run("queues set meant --from earliest")).complaints).toEqual([]);
-});
-
 test("a job shows its attempts and its result, which can't control the terminal", async () => {
   for (const log of ["events", "results"]) await run(`logs create ${log} --keys`);
   expect((await run("queues history q 0")).complaints.join()).toContain("--events LOG");
@@ -205,6 +197,28 @@ test("the schedules of all logs are listed, unless a log is named", async () => 
   expect((await run("schedules")).printed).toMatch(/^reports +nightly /m);
   expect(await json("schedules --all")).toMatchObject([{ log: "reports" }]);
   expect(await json("schedules --log default")).toEqual([]);
+});
+
+test("schedules set keeps what it isn't given", async () => {
+  const set = async (words: string): Promise<unknown> => {
+    await json(`schedules set s ${words}`);
+    return json("schedules show s");
+  };
+  const contentOf = (text: string, json: boolean, headers: object): unknown => {
+    const message = Buffer.from(text).toString("base64");
+    return expect.objectContaining({ key: "k", content: { message, json, headers } });
+  };
+  await set("[1] --value-json --cron @daily --time-zone Asia/Tokyo --key k --header a=1");
+  const hourly = await set("--cron @hourly");
+  expect(hourly).toMatchObject({ cron: "@hourly", timeZone: "Asia/Tokyo" });
+  expect(hourly).toEqual(contentOf("[1]", true, { a: "1" }));
+  expect(await set("--time-zone UTC")).toMatchObject({ cron: "@hourly", timeZone: "UTC" });
+  expect(await set("[2] --header b=2")).toEqual(contentOf("[2]", true, { a: "1", b: "2" }));
+  expect((await run("schedules set s text")).complaints.join()).toContain("--no-value-json");
+  expect(await set("--every 1h")).not.toHaveProperty("cron");
+  const plain = await set("text --no-value-json --no-header --header c=3");
+  expect(plain).toEqual(contentOf("text", false, { c: "3" }));
+  expect(await set("--no-header")).toEqual(contentOf("text", false, {}));
 });
 
 test("schedules are set, listed and deleted", async () => {
