@@ -132,7 +132,7 @@ describe("produce and consume", () => {
     const receipt = JSON.parse(produced.out);
     expect(receipt).toEqual({ offset: expect.any(Number), timestamp: expect.any(String) });
     await run(0, ["produce", "--value-json", '{"n": 12345678901234567890}']);
-    const bytes = await shell(`printf '\\377\\376' | proglog produce`);
+    const bytes = await shell(`printf '\\377\\375' | proglog produce`);
     expect(bytes.err).toMatch(/^proglog: 1 record is in the log, at offset \d+\.\n$/);
     const from = String(receipt.offset);
     const read = await run(0, ["consume", "--from", from, "--json"]);
@@ -144,9 +144,9 @@ describe("produce and consume", () => {
       headers: { a: "1", b: "x=y" },
     });
     expect(second).toContain('"message":{"n":12345678901234567890}');
-    expect(JSON.parse(third ?? "")).toMatchObject({ message: "//4=", encoding: "base64" });
+    expect(JSON.parse(third ?? "")).toMatchObject({ message: "//0=", encoding: "base64" });
     const raw = await run(0, ["consume", "--from", "-1", "--raw"]);
-    expect(raw.bytes).toEqual(Buffer.from([0xff, 0xfe]));
+    expect(raw.bytes).toEqual(Buffer.from([0xff, 0xfd]));
   });
 
   test("20 000 lines through a pipe become 20 000 records in order, and `head` can end a read early", async () => {
@@ -266,7 +266,7 @@ test("a cursor is moved by consume, and listed, set and deleted", async () => {
   await run(0, ["queues", "set", "packers", "--log", "orders"]);
   expect((await run(0, ["queues", "--all"])).out).toMatch(/^orders +packers +3 /m);
   const set = ["cursors", "set", "billing", "1", "--log", "orders"];
-  expect((await run(0, set)).out).toBe("billing is at offset 3\n");
+  expect((await run(1, set)).err).toContain("billing is already at offset 3. Add --reset");
   expect(JSON.parse((await run(0, [...set, "--reset", "--json"])).out)).toMatchObject({ lag: 2 });
   expect((await run(0, consume)).lines).toEqual(["b", "c"]);
   const remove = ["cursors", "delete", "billing", "--log", "orders"];
