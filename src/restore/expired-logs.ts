@@ -52,9 +52,10 @@ export async function refuseExpiredLogs(
   }
   if (names.length === 0) return;
   const more = names.length > namesMax ? ` and ${names.length - namesMax} more` : "";
+  const some = names.slice(0, namesMax).join(", ");
+  const what = `the log${names.length > 1 ? "s" : ""} ${some}${more}`;
   throw new UsageError(
-    `Nothing was restored, because retention would empty ${names.length === 1 ? "the log" : "the logs"} ` +
-      `${names.slice(0, namesMax).join(", ")}${more} as soon as the node starts. ` +
+    `Nothing was restored, because retention would empty ${what} as soon as the node starts. ` +
       "Add --no-retention to keep all records, or --retention to let them expire.",
   );
 }

@@ -1,4 +1,7 @@
-/** Decides which retention limits apply to a log. */
+/**
+ * Decides which retention limits apply to a log. The leader's trims and the descriptions of logs
+ * and topics all use this rule, so that they agree.
+ */
 import type { RetentionLimits } from "./log-trims.js";
 
 /**

@@ -1,9 +1,8 @@
 /**
  * Treats a deadline of more than 24.9 days as no deadline.
  *
- * grpc-js computes a call's timeout in 32 bits, so a longer one wraps around and may expire at once.
- * The libraries for C++ and Python send about three years for any longer deadline. The caller still
- * enforces its own deadline, and cancels the call then.
+ * grpc-js computes a call's timeout in 32 bits, so a longer one wraps around and may expire at
+ * once. The caller still enforces its own deadline, and cancels the call then.
  */
 import type { IncomingHttpHeaders } from "node:http2";
 import type { Server } from "node:net";

@@ -146,7 +146,8 @@ async function set(
     const range = { log, partition: undefined, from, next: undefined } as const;
     const wanted = isOffset && bound > 0 ? bound : (await bounded(range, "latest", limits)).next;
     if (cursor.offset > (wanted ?? Infinity)) {
-      const detail = `${name} is already at offset ${cursor.offset}. Add --reset to move it backwards.`;
+      const what = `${name} is already at offset ${cursor.offset}`;
+      const detail = `${what}. Add --reset to move it backwards.`;
       throw new ProglogError("unsafe-change", detail, { retryable: false });
     }
   }

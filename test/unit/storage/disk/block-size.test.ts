@@ -1,27 +1,17 @@
 /** Free space on a file system whose best size for a transfer isn't the size of its blocks. */
-import { promises, statfsSync } from "node:fs";
-import { syncBuiltinESMExports } from "node:module";
-import { tmpdir } from "node:os";
-
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import { blockBytesOf } from "../../../../src/storage/disk/block-size.js";
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
 
-test("free space is counted in blocks", async () => {
-  // This is what virtiofs reports.
-  const found = { ...statfsSync(tmpdir()), bavail: 1000, bsize: 2 ** 20 };
-  const statfs = vi.spyOn(promises, "statfs").mockResolvedValue(found);
-  syncBuiltinESMExports();
-  onTestFinished(() => {
-    statfs.mockRestore();
-    syncBuiltinESMExports();
-  });
-  expect(await new NodeDisk(tmpdir()).freeBytes()).toBe(1000 * statfsSync(tmpdir()).bsize);
-});
+const mebibyte = 2 ** 20;
 
-test("without the program stat, the size that Node.js reports is used", async () => {
-  vi.stubEnv("PATH", "/nonexistent");
-  onTestFinished(() => void vi.unstubAllEnvs());
-  expect(await blockBytesOf(tmpdir(), 2 ** 20)).toBe(2 ** 20);
+test.each([
+  ["ext4", { type: 0xef53, bsize: 4096 }, 4096],
+  ["NFS", { type: 0x6969, bsize: mebibyte }, mebibyte],
+  ["CephFS through FUSE", { type: 0x65735546, bsize: 4 * mebibyte }, 4 * mebibyte],
+  ["virtiofs", { type: 0x65735546, bsize: mebibyte }, 4096],
+  ["Docker Desktop", { type: 0x6a656a63, bsize: mebibyte }, 4096],
+  ["a mount with a known frsize", { type: 0x65735546, bsize: mebibyte, frsize: 16_384 }, 16_384],
+])("free space on %s is counted in its blocks", (_, found, bytes) => {
+  expect(blockBytesOf(found)).toBe(bytes);
 });
