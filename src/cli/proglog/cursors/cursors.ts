@@ -154,12 +154,8 @@ async function set(
   const text = `${isNew ? `created ${name}, which` : name} is at offset ${cursor.offset}`;
   const json = JSON.stringify(isNew ? { ...cursor, created: true } : cursor);
   await output.line(isJsonPrinted ? json : text);
-  if (reset || isNew) return;
-  if (hasStayed) {
+  if (hasStayed && !reset && !isNew)
     context.complain(`Nothing changed: ${name} was already there.`);
-  } else if (!isOffset && cursor.consumers === undefined) {
-    context.complain("If its consumer is running, restart it. Only shared consumers skip ahead.");
-  }
 }
 
 function cursorLines(cursors: readonly CursorDescription[], hasLogs: boolean): string[] {
