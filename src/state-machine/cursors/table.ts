@@ -165,7 +165,7 @@ export const inheritCursors: Inherit = (saved, skip) => {
   const { lookedMs: _, ...floors } = saved.floors;
   const released = (row: CursorRow): CursorRow => {
     const { shares: _shares, ...rest } = row;
-    return isHeld(row) ? { ...rest, holder: "", epoch: row.epoch + 1 } : row;
+    return isHeld(row) || row.isLapsed ? withClaimEnded(rest) : row;
   };
   return {
     ...saved,
@@ -263,8 +263,8 @@ export class CursorTable {
     if ("consumer" in change) return this.#share(row, change, movedMs);
     if ("offset" in change) return this.#move(row, change, movedMs);
     // A resumed claim has kept its epoch, so only its holder shows that it's in force.
-    const isHeldByOther = "holder" in change && row.holder !== "";
-    if (row.epoch !== change.epoch || row.shares !== undefined || isHeldByOther)
+    const isFree = change.type === "resume" ? row.isLapsed === true : row.holder === "";
+    if (row.epoch !== change.epoch || row.shares !== undefined || ("holder" in change && !isFree))
       return { row, fault: "taken" };
     return this.#changed(this.#withHolder(row, change));
   }
@@ -275,17 +275,19 @@ export class CursorTable {
   ): CursorRow {
     switch (change.type) {
       case "claim": {
-        const { leaseMs: _, ...rest } = row;
+        const { leaseMs: _, ...rest } = withoutLapsedClaim(row);
         const { holder, leaseMs } = change;
-        const epoch = this.#nextEpoch(row);
+        const epoch = this.#nextEpoch(rest);
         return { ...rest, epoch, holder, ...(leaseMs !== undefined && { leaseMs }) };
       }
       case "release":
-        return { ...row, epoch: row.epoch + 1, holder: "" };
+        return withClaimEnded(row);
       case "lapse":
-        return { ...row, holder: "" };
-      case "resume":
-        return { ...row, holder: change.holder };
+        return { ...row, holder: "", isLapsed: true };
+      case "resume": {
+        const { isLapsed: _, ...rest } = row;
+        return { ...rest, holder: change.holder };
+      }
     }
   }
 
@@ -325,7 +327,9 @@ export class CursorTable {
         return { row, fault: "full" };
       const { consumer, holder, leaseMs } = change;
       const share = { consumer, holder, ...(leaseMs !== undefined && { leaseMs }) };
-      return this.#changed(withShareTaken(row, { ...share, epoch: this.#nextEpoch(row), movedMs }));
+      const free = withoutLapsedClaim(row);
+      const epoch = this.#nextEpoch(free);
+      return this.#changed(withShareTaken(free, { ...share, epoch, movedMs }));
     }
     if (old === undefined || ![0, old.epoch].includes(change.epoch)) return { row };
     const next = change.type === "late" ? ({ ...old, isLate: true } as const) : undefined;
@@ -446,6 +450,18 @@ export class CursorTable {
     if (holder !== "") return epoch === current;
     return epoch === 0 || (epoch === current && this.epochFloor !== undefined);
   }
+}
+
+function withClaimEnded({ isLapsed: _, ...row }: CursorRow): CursorRow {
+  return { ...row, epoch: row.epoch + 1, holder: "" };
+}
+
+/**
+ * Releases a lapsed claim for its successor. A consumer that has stopped commits with the epoch
+ * after its own, so the successor must not get that one.
+ */
+function withoutLapsedClaim(row: CursorRow): CursorRow {
+  return row.isLapsed ? withClaimEnded(row) : row;
 }
 
 /** True if the cursor belongs to a group, and nobody has used it since `beforeMs`. */

@@ -19,6 +19,8 @@ export interface CursorRow {
   readonly epoch: number;
   /** Who has claimed the cursor; empty if nobody has. */
   readonly holder: string;
+  /** Set while the newest claim has lapsed, so that its holder can still resume it (format 12). */
+  readonly isLapsed?: true | undefined;
   /** The lease of the newest claim, if it has named one (format 3). */
   readonly leaseMs?: number | undefined;
   /** When the cursor was last moved. */

@@ -173,20 +173,37 @@ test("each change of a cursor alters only its own fields, and never a row of a c
       { type: "move", cursor: 1, epoch: 1, offset: 30 },
       { offset: 30, movedMs: 4 },
     ],
+    [{ type: "resume", cursor: 1, epoch: 1, holder: "y" }, {}, "taken"],
+    [
+      { type: "lapse", cursor: 1, epoch: 1 },
+      { holder: "", isLapsed: true },
+    ],
+    [
+      { type: "resume", cursor: 1, epoch: 1, holder: "x" },
+      { holder: "x", isLapsed: undefined },
+    ],
+    [{ type: "claim", cursor: 1, epoch: 1, holder: "y" }, {}, "taken"],
+    [
+      { type: "lapse", cursor: 1, epoch: 1 },
+      { holder: "", isLapsed: true },
+    ],
     [
       { type: "claim", cursor: 1, epoch: 1, holder: "y" },
-      { epoch: 2, holder: "y" },
+      { epoch: 3, holder: "y", isLapsed: undefined },
     ],
+    // A former holder that has stopped commits with the epoch after its own.
+    [{ type: "move", cursor: 1, epoch: 2, offset: 35 }, {}, "taken"],
     // A former holder learns that it has lost its claim, even from a move that is late.
     [{ type: "move", cursor: 1, epoch: 1, offset: 25 }, {}, "taken"],
     [{ type: "set", cursor: 1, epoch: 1, offset: 99 }, {}, "taken"],
     [{ type: "release", cursor: 1, epoch: 1 }, {}, "taken"],
     [
-      { type: "release", cursor: 1, epoch: 2 },
-      { epoch: 3, holder: "" },
+      { type: "release", cursor: 1, epoch: 3 },
+      { epoch: 4, holder: "" },
     ],
+    [{ type: "resume", cursor: 1, epoch: 4, holder: "y" }, {}, "taken"],
     [{ type: "set", cursor: 1, epoch: 0, offset: 51 }, {}, "beyond-end"],
-    [{ type: "set", cursor: 1, epoch: 0, offset: 30 }, { movedMs: 11 }],
+    [{ type: "set", cursor: 1, epoch: 0, offset: 30 }, { movedMs: 18 }],
   ];
   for (const [at, [one, altered, fault]] of steps.entries()) {
     const kept = table.row(1);
@@ -195,6 +212,16 @@ test("each change of a cursor alters only its own fields, and never a row of a c
     expect(answer, `step ${String(at + 1)}`).toEqual({ row: { ...before, ...altered }, fault });
     expect(kept).toEqual(before);
   }
+});
+
+test("a share after a lapsed claim doesn't get the epoch of that claim's release", () => {
+  const table = tableOf();
+  table.apply({ type: "create", log: 0, name: "a", offset: 0 }, 0);
+  table.apply({ type: "claim", cursor: 1, epoch: 0, holder: "x" }, 0);
+  table.apply({ type: "lapse", cursor: 1, epoch: 1 }, 0);
+  table.apply({ type: "take", cursor: 1, epoch: 0, consumer: "y", holder: "y" }, 0);
+  expect(table.apply({ type: "move", cursor: 1, epoch: 2, offset: 5 }, 0).fault).toBe("taken");
+  expect(table.row(1)).not.toHaveProperty("isLapsed");
 });
 
 test("a group's cursor outlasts its expiry if it was used meanwhile, and shows when it last moved", () => {
