@@ -10,7 +10,11 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../common/usage-error.js";
 import type { Client } from "../../client/client.js";
-import { foreignClusterWarning, movedWarning } from "../../client/core/cluster-rules.js";
+import {
+  foreignClusterWarning,
+  movedWarning,
+  waitWarning,
+} from "../../client/core/cluster-rules.js";
 import { withState } from "../../common/traceparent.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import {
@@ -263,8 +267,10 @@ async function runChosen({ run, connection }: Chosen, context: ProglogContext): 
       deliveryTimeoutMs: timeoutMs,
       // For all other warnings, the commands have notes of their own, which name their flags.
       onWarning: (message) => {
-        if (message.startsWith(foreignClusterWarning) || message.startsWith(movedWarning))
-          complain(message);
+        const isOfCluster = [foreignClusterWarning, movedWarning].some((start) =>
+          message.startsWith(start),
+        );
+        if (isOfCluster || message.endsWith(waitWarning)) complain(message);
       },
       // A script's tracing tool sets these variables for the commands that it runs.
       traceparent: traceparent && withState(traceparent, tracestate),

@@ -14,6 +14,9 @@ export const foreignClusterWarning = "Another cluster answers at a member's addr
 /** The start of the warning about a change of cluster. */
 export const movedWarning = "The client has moved to another cluster";
 
+/** The end of the warning of a consumer that waits for its cursor. */
+export const waitWarning = "Waiting until it's free.";
+
 /** A server's answer. */
 export interface Ballot {
   readonly clusterId: string;

@@ -266,11 +266,6 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   const wanted = action === "set" ? settings : { paused: action === "pause" };
   const after = await queue.set(wanted, limits);
   if (before === undefined || (before.provisional === true && from !== undefined)) {
-    const other = queues.find(({ done, dead }) => done + dead > 0);
-    if (other !== undefined && from === undefined && after.waiting > 0) {
-      const remedy = "To skip them, delete the new queue and create it with --from latest.";
-      context.complain(`${name} repeats the jobs that ${other.name} has run. ${remedy}`);
-    }
     const json = JSON.stringify({ ...after, created: true });
     return print(json, [`created ${name}`, ...statusLines(after)]);
   }

@@ -1,5 +1,5 @@
 /**
- * `proglog consume --exclusive` and `--shared` on a simulated cluster: which command reads, and
+ * `proglog consume --cursor` and `--shared` on a simulated cluster: which command reads, and
  * what a command does after it has lost its cursor.
  */
 import { PassThrough } from "node:stream";
@@ -21,8 +21,9 @@ interface Reader {
 }
 
 /** Starts `proglog consume --cursor mails --follow` with these flags. */
-function read(cluster: TestCluster, flags = ["--exclusive"]): Reader {
-  const client = cluster.client();
+function read(cluster: TestCluster, flags: string[] = []): Reader {
+  let onWarning: ((message: string) => void) | undefined;
+  const client = cluster.client({ onWarning: (message) => onWarning?.(message) });
   const complaints: string[] = [];
   const stdout = new PassThrough();
   let text = "";
@@ -32,6 +33,10 @@ function read(cluster: TestCluster, flags = ["--exclusive"]): Reader {
   const args = ["consume", "--cursor", "mails", "--follow", ...flags];
   const ended = runProglog(args, {
     ...surroundingsOf(client, complaints, stdout),
+    connect: async (options) => {
+      ({ onWarning } = options);
+      return client;
+    },
     listenForStop: () => ({ asked, forced: new Promise<never>(() => undefined) }),
   });
   return { client, complaints, ended, printed: () => text, stop: () => stop("SIGTERM") };
@@ -50,7 +55,9 @@ test("a command that is stopped gives its cursor back, and a waiting command con
   await cluster.until(() => active.printed() === "a\nb\n");
   const standby = read(cluster);
   await cluster.until(() => standby.complaints.length === 1);
-  expect(standby.complaints[0]).toMatch(/^Waiting until \S+ releases the cursor mails\.$/);
+  expect(standby.complaints[0]).toMatch(
+    /^\S+ holds the cursor mails .* Waiting until it's free\.$/,
+  );
   await cluster.advance(60_000);
   active.stop();
   expect(await active.ended).toBe(exitCodes.done);
@@ -94,16 +101,19 @@ test("a command with a filter moves its cursor past the records that don't match
   expect([await reader.ended, reader.printed()]).toEqual([exitCodes.done, "c\n"]);
 });
 
-test("a command fails if its cursor is reset, and leaves the cursor there", async () => {
-  const cluster = await start();
-  const client = cluster.client();
-  const reader = read(cluster, []);
-  await cluster.until(async () => (await client.cursors())[0]?.offset === 2);
-  await client.setCursor("mails", 0, { reset: true });
-  await client.produce("c");
-  expect(await reader.ended).not.toBe(exitCodes.done);
-  expect(await client.cursor("mails")).toMatchObject({ offset: 0 });
-});
+test.each([[[]], [["--no-exclusive"]]])(
+  "with %j, a command fails if its cursor is reset, and leaves the cursor there",
+  async (flags) => {
+    const cluster = await start();
+    const client = cluster.client();
+    const reader = read(cluster, flags);
+    await cluster.until(async () => (await client.cursors())[0]?.offset === 2);
+    await client.setCursor("mails", 0, { reset: true });
+    await client.produce("c");
+    expect(await reader.ended).not.toBe(exitCodes.done);
+    expect(await client.cursor("mails")).toMatchObject({ offset: 0 });
+  },
+);
 
 test("commands with --shared divide the records, and one that stops hands its keys over", async () => {
   const cluster = await start();

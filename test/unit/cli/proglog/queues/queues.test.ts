@@ -130,11 +130,12 @@ test("waiting and active jobs are listed, looked up and cancelled", async () => 
   await worker.close();
 });
 
-test("a new queue says that it repeats the jobs of another one", async () => {
+test("a new queue is refused if it would repeat the jobs of another one", async () => {
   const queue = cluster.client().queue("q");
   queue.work(() => undefined);
   await queue.job((await queue.add("a")).offset, { waitMs: 1000 });
-  expect((await run("queues set renamed")).complaints.join()).toContain("--from latest");
+  expect((await run("queues set renamed")).complaints.join()).toContain('from "latest"');
+  expect((await cluster.client().queues()).map(({ name }) => name)).toEqual(["q"]);
   expect((await run("queues set meant --from earliest")).complaints).toEqual([]);
 });
 
