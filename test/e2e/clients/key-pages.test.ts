@@ -90,13 +90,13 @@ describe.each(["gRPC", "HTTP", "gateway"])("%s", (way) => {
   });
 
   test("needs an index, and never reads a later log with the same name", async () => {
-    const { client, warnings } = open(way);
+    const { client } = open(way);
     await expect(client.listKeys()).rejects.toMatchObject({ code: "keys-not-kept" });
     await expect(client.stream("a").history()).rejects.toMatchObject({ code: "keys-not-kept" });
     const name = await logWith(["a"]);
     const log = client.log(name);
-    await log.listKeys({ keyPrefix: undefined });
-    expect(warnings).toEqual([expect.stringContaining("Option keyPrefix is undefined")]);
+    await expect(log.listKeys({ keyPrefix: undefined })).rejects.toThrow("keyPrefix is undefined");
+    await log.listKeys();
     await cluster.admin.deleteLog(name);
     await cluster.admin.createLog(name, { keys: true });
     await expect(log.listKeys()).rejects.toMatchObject({ code: "unknown-log" });

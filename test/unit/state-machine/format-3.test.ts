@@ -11,7 +11,7 @@ import {
   decodeCheckpoint,
   encodeCheckpoint,
 } from "../../../src/storage/checkpoint/checkpoint-text.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import { emptyCheckpoint, formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
 import { manualClock, quickDisk } from "../storage/simulated.js";
@@ -169,7 +169,7 @@ test("a snapshot of format 3 lacks a field that older releases require", async (
 
 test("an entry of an unknown format stops the node", async () => {
   const { apply } = await start(3, false);
-  expect(() => apply(encodeFormat(12, 1))).toThrow("the disk format is known");
+  expect(() => apply(encodeFormat(formatVersionMax + 1, 1))).toThrow("the disk format is known");
 });
 
 test("format 4 lasts through a snapshot, which lacks a field that 0.3.0 requires", async () => {

@@ -7,9 +7,11 @@ import { Client, ProglogError } from "proglog";
 
 const client = new Client({ servers: process.argv.slice(2) });
 const output = client.log("output");
+// Without a claim, a new process needn't wait for a killed one, and only `after` keeps them apart.
+const options = { cursor: "pipe", exclusive: false, follow: true };
 for (;;) {
   try {
-    for await (const after of client.log("input").consume({ cursor: "pipe", follow: true })) {
+    for await (const after of client.log("input").consume(options)) {
       await output.produce(after.value, { after });
     }
   } catch (error) {

@@ -126,8 +126,9 @@ test.each([
   [["-f"], { from: "earliest", follow: true }],
   [
     ["--cursor", "x", "--key", "k"],
-    { cursor: "x", exclusive: false, shared: false, key: "k", ...searching },
+    { cursor: "x", exclusive: true, shared: false, key: "k", ...searching },
   ],
+  [["--cursor", "x", "--no-exclusive"], { cursor: "x", exclusive: false, shared: false }],
   [["--cursor", "x", "--exclusive"], { cursor: "x", exclusive: true, shared: false }],
   [
     ["--cursor", "x", "--shared", "-f"],
@@ -146,8 +147,6 @@ test.each([
   const usual = {
     follow: false,
     consistency: "linearizable",
-    key: undefined,
-    keyPrefix: undefined,
   };
   expect(requests).toEqual([{ ...usual, ...asked, signal }]);
 });

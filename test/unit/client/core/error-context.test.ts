@@ -88,7 +88,7 @@ describe.each([
   });
 });
 
-test("a call warns if it creates a queue as a side effect, or drops an argument", async () => {
+test("a call warns if it creates a queue as a side effect, and add() refuses a third argument", async () => {
   const warnings: string[] = [];
   const client = (await simulated()).cluster.client({ onWarning: (text) => warnings.push(text) });
   const added = client.queue("added");
@@ -99,12 +99,12 @@ test("a call warns if it creates a queue as a side effect, or drops an argument"
   expect(warnings).toEqual([]);
   await client.queue("seen").status();
   await client.queue("paused").pause();
-  await Reflect.apply(added.add, added, ["name", {}, { delay: 5 }]);
+  await expect(Reflect.apply(added.add, added, ["name", {}, { delay: 5 }])).rejects.toThrow(
+    "call add(data, options)",
+  );
   expect(warnings).toEqual(
-    [
-      /create: false.*queue "seen"/,
-      /create: false.*queue "paused"/,
-      /third argument.*queue "added"/,
-    ].map((text) => expect.stringMatching(text)),
+    [/create: false.*queue "seen"/, /create: false.*queue "paused"/].map((text) =>
+      expect.stringMatching(text),
+    ),
   );
 });

@@ -201,15 +201,16 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
   });
 
   test("doesn't take undefined for a wish to delete", async () => {
-    const { apply, warnings } = open("undefined");
+    const { apply } = open("undefined");
     await apply(both);
     for (const spec of [{ schedules: undefined }, { queues: { q: undefined as never } }]) {
       await expect(apply(spec, prune)).rejects.toThrow("is undefined");
       expect(await apply(spec, { prune: undefined })).toEqual([]);
     }
     await expect(apply({}, { prune: "false" })).rejects.toThrow("true or false");
-    await apply(both, { ...prune, dryRun: undefined });
-    expect(warnings.at(-1)).toContain("dryRun is undefined");
+    await expect(apply(both, { ...prune, dryRun: undefined })).rejects.toThrow(
+      "dryRun is undefined",
+    );
   });
 
   test("needs the permission to list schedules only with prune", async () => {

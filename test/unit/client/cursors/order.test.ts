@@ -174,7 +174,7 @@ test("an append for a record that is done is refused at once, and the loop goes 
   await end();
   const again = append(11);
   await turns();
-  expect(again.error).toMatchObject({ code: "cursor-moved", fields: { offset: 11 } });
+  expect(again.error).toMatchObject({ code: "invalid-request", fields: { offset: 11 } });
   expect([sent.length, loop.lost.aborted]).toEqual([2, false]);
 });
 

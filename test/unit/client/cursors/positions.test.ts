@@ -8,7 +8,8 @@ import { groupWorld, range } from "./group-world.js";
 import type { Member } from "./group-world.js";
 
 const plain = { shared: false };
-const kinds = [plain, { ...plain, exclusive: true }, { shared: true }];
+const unclaimed = { ...plain, exclusive: false };
+const kinds = [unclaimed, plain, { shared: true }];
 
 /** A log whose start moves all the time. */
 async function expiring() {
@@ -35,11 +36,11 @@ test("setCursor takes what from takes", async () => {
   await expect(log.setCursor("trips", undefined as never)).rejects.toThrow("must be an offset");
 });
 
-test("setCursor names the exclusive consumer that holds the cursor", async () => {
+test("setCursor moves a claimed cursor, and names its holder", async () => {
   const { cluster, log, join } = await groupWorld();
   join({ ...plain, exclusive: true, holder: "worker-7" });
   await cluster.advance(500);
-  await expect(log.setCursor("trips", "latest")).rejects.toThrow("worker-7 holds the cursor. Stop");
+  expect(await log.setCursor("trips", "latest")).toMatchObject({ holder: "worker-7" });
 });
 
 test("with a time in the future, from and start deliver no earlier record", async () => {
@@ -111,19 +112,19 @@ test("onTrimmed works without a cursor, and limit counts across it", async () =>
   expect(offsets).toEqual([-1, ...range(oldest, oldest + 3)]);
 });
 
-test("a plain consumer warns once if its cursor is moved ahead, and keeps reading", async () => {
+test.each([
+  [plain, 10, "cursor-moved"],
+  [unclaimed, 100, undefined],
+])("a consumer with %j whose cursor is moved ahead gets %i records", async (kind, count, code) => {
   const { cluster, log, produce, join, hang } = await groupWorld();
   await produce(100);
-  const member = join({ ...plain, max: 10 });
+  const member = join({ ...kind, max: 10 });
   const thaw = hang(member);
   await cluster.advance(500);
   await log.setCursor("trips", "latest");
   thaw();
   await cluster.advance(500);
-  expect(member.warnings).toEqual([
-    expect.stringContaining("The cursor is ahead of this consumer"),
-  ]);
-  expect([member.got.length, member.failure]).toEqual([100, undefined]);
+  expect([member.got.length, member.failure?.code, member.warnings]).toEqual([count, code, []]);
 });
 
 test("a program that commits with setCursor too gets no warning", async () => {

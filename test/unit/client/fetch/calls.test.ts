@@ -153,7 +153,7 @@ test("a loop with a cursor keeps its other options and all parts of a record, an
 
 test("an append with `after` waits for a commit, but delays no other once it is given up", async () => {
   const { client, next, requests } = manualHttp();
-  const loop = client.consume({ cursor: "till" });
+  const loop = client.consume({ cursor: "till", exclusive: false });
   const taken = Promise.all([loop.next(), loop.next()]);
   await (await next()).answer({ id: 3, offset: 0, epoch: 0, holder: null });
   await (await (await next()).stream()).write(linesOf(0, 1));
@@ -235,7 +235,7 @@ test("a pause after a try with an unknown outcome ends at the deadline", async (
 
 test("an append that waits for a commit of its cursor is never sent after its deadline", async () => {
   const { client, clock, next, requests } = manualHttp();
-  const loop = client.consume({ cursor: "till" });
+  const loop = client.consume({ cursor: "till", exclusive: false });
   const taken = Promise.all([loop.next(), loop.next()]);
   await (await next()).answer({ id: 3, offset: 0, epoch: 0, holder: null });
   await (await (await next()).stream()).write(linesOf(0, 1));

@@ -64,7 +64,7 @@ test("a loop starts at the offset of its cursor, and commits move the cursor", a
   await loop.return();
   expect(await log.cursor("till")).toMatchObject({ offset: 2, lag: 1, holder: null });
   const rest = await take(log.consume({ cursor: "till" }), 9);
-  expect(rest.map(({ offset, message, epoch }) => [offset, message, epoch])).toEqual([[2, "c", 0]]);
+  expect(rest.map(({ offset, message, epoch }) => [offset, message, epoch])).toEqual([[2, "c", 3]]);
 });
 
 test("cursors are listed, moved and deleted, in the default log too", async () => {
@@ -103,10 +103,10 @@ test("an append with `after` moves the cursor, and is applied only once even if 
   expect(await client.log("in").cursor("pipe")).toMatchObject({ offset: 3 });
 });
 
-test("if two loops use the same cursor, only one of them can append with `after`", async () => {
+test("if two loops use the same cursor without a claim, only one of them can append with `after`", async () => {
   const log = await logWith("shared", "a");
   const out = clientOf().log("shared-out", { create: true });
-  const loops = [log, log].map((each) => each.consume({ cursor: "pipe" }));
+  const loops = [log, log].map((each) => each.consume({ cursor: "pipe", exclusive: false }));
   const records = (await Promise.all(loops.map(async (loop) => take(loop, 1)))).flat();
   const foreign = out.produce("x", { after: records[0] });
   await expect(foreign).rejects.toMatchObject({ code: "invalid-request" });
@@ -128,8 +128,7 @@ test("an exclusive loop waits until the earlier loop has ended, and continues af
   const held = await log.cursor("till");
   expect(held).toMatchObject({ offset: 1, epoch: record?.epoch });
   expect(held.holder).toMatch(/^http-/);
-  const taken = log.setCursor("till", 2);
-  await expect(taken).rejects.toMatchObject({ code: "cursor-taken" });
+  expect(await log.setCursor("till", 1)).toMatchObject({ holder: held.holder, epoch: held.epoch });
   await first.return();
   const [after] = await next;
   expect(after).toMatchObject({ offset: 1, message: "b" });

@@ -188,7 +188,7 @@ test.each(["cursor-taken", "permission-denied"] as const)(
       findCursor: async () => Promise.resolve(cursor),
       changeCursor: async () => Promise.reject(present(errors.shift(), "there is an error")),
     });
-    const first = nodes.client().consume({ cursor: "c", follow: true }).next();
+    const first = nodes.client().consume({ cursor: "c", exclusive: false, follow: true }).next();
     await turns();
     await nodes.reads.give(0, ["a"]);
     const commit = watch(Promise.resolve((await first).value?.commit()));

@@ -1,4 +1,4 @@
-/** Common slips with queues and schedules warn, or are refused with a hint, and lose no reason. */
+/** Common slips with queues and schedules are refused with a hint, and lose no reason. */
 import { expect, onTestFinished, test } from "vitest";
 
 import { GiveUp, RetryAfter } from "../../../../src/index.js";
@@ -29,17 +29,14 @@ const appends: Record<string, (world: World, runAt: number | Date) => Promise<un
     client.transaction((tx) => tx.produce(log, "job", { runAt })),
 };
 
-test.each(Object.entries(appends))("%s warns once of a runAt in seconds", async (_, append) => {
+test.each(Object.entries(appends))("%s refuses a runAt in seconds", async (_, append) => {
   const world = await start();
   const seconds = Math.round(world.nowMs / 1000) + 86_400;
   for (const runAt of [0, world.nowMs - 60_000]) await append(world, runAt);
-  expect(world.warnings).toEqual([]);
-  for (const runAt of [seconds, new Date(seconds), 60_000]) await append(world, runAt);
-  expect(world.warnings).toEqual([
-    expect.stringContaining("multiply Unix seconds by 1000"),
-    expect.stringContaining("use delayMs"),
-  ]);
-  expect(await world.queue.status()).toMatchObject({ waiting: 5, delayed: 0 });
+  for (const runAt of [seconds, new Date(seconds)])
+    await expect(append(world, runAt)).rejects.toThrow("multiply them by 1000");
+  await expect(append(world, 60_000)).rejects.toThrow("use delayMs");
+  expect(await world.queue.status()).toMatchObject({ waiting: 2, delayed: 0 });
 });
 
 test("a value in another unit or notation is refused with the right one", async () => {
@@ -64,17 +61,17 @@ test.each<[ScheduleRule, string]>([
   [{ cron: "@daily", timeZone: "EST" }, "ignores daylight saving time"],
   [{ cron: "@daily", timeZone: "Etc/GMT+2" }, "is UTC-2"],
   [{ cron: "0 12 * * ? *" }, "the first is the second"],
-])("the rule %j is kept, with a warning", async (rule, text) => {
+])("the rule %j is refused", async (rule, text) => {
   for (const isApplied of [false, true]) {
-    const { client, log, warnings } = await start();
+    const { client, log } = await start();
     const spec = { logs: { jobs: { schedules: { s: { ...rule, value: "job" } } } } };
-    await (isApplied ? client.apply(spec) : log.schedule("s", rule, "job"));
-    expect(await log.schedules()).toMatchObject([rule]);
-    expect(warnings).toEqual([expect.stringContaining(text)]);
+    const call = isApplied ? client.apply(spec) : log.schedule("s", rule, "job");
+    await expect(call).rejects.toThrow(text);
+    expect(await log.schedules()).toEqual([]);
   }
 });
 
-test("ordinary rules get no warning", async () => {
+test("ordinary rules are accepted without a warning", async () => {
   const { log, warnings } = await start();
   for (const timeZone of ["UTC", "GMT", "CET", "Etc/UTC", "Etc/GMT+0", "Europe/London"])
     await log.schedule("s", { cron: "0 3 * * *", timeZone }, "job");

@@ -1,7 +1,7 @@
 /** A transaction reads its own writes, and they tell their offsets after the commit. */
 import { inspect } from "node:util";
 
-import { describe, expect, expectTypeOf, test, vi } from "vitest";
+import { describe, expect, expectTypeOf, test } from "vitest";
 import { z } from "zod";
 
 import { json } from "../../../../src/index.js";
@@ -198,15 +198,11 @@ test("last() of a written key asks no server, and a resent commit tells the offs
   expect(record).toEqual(await log.read(1));
 });
 
-test("options of a read are ignored, with one warning", async () => {
-  const onWarning = vi.fn();
-  const client = (await simulated()).cluster.client({ onWarning });
+test("options of a read are refused", async () => {
+  const client = (await simulated()).cluster.client();
   const log = client.log("a", { create: { keys: true } });
   await log.stream(key).append(["1", "2"]);
-  await client.transaction(async (tx) => {
-    // @ts-expect-error A transaction reads no pages.
-    const read = async () => tx.read(log, key, { limit: 1 });
-    for (const { records } of [await read(), await read()]) expect(records).toHaveLength(2);
-  });
-  expect(onWarning.mock.calls).toEqual([[expect.stringContaining("tx.read() takes no options")]]);
+  // @ts-expect-error A transaction reads no pages.
+  const paged = client.transaction(async (tx) => tx.read(log, key, { limit: 1 }));
+  await expect(paged).rejects.toThrow("tx.read() takes no options");
 });

@@ -346,17 +346,16 @@ test("a commit isn't tried again once all its members are aborted", async () => 
   expect(await textsOf(log)).toEqual(range(2));
 });
 
-test("two events of one key don't use up the warning of a lost update", async () => {
+test("a transaction that reads a key twice at once and writes it twice is refused", async () => {
   const { client, counters, count } = await start();
-  const warn = vi.spyOn(console, "warn").mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  await client.transaction(async (tx) => {
+  const twoEvents = client.transaction(async (tx) => {
     await Promise.all([tx.read(counters, "order"), tx.read(counters, "order")]);
     for (const event of [1, 2]) tx.produce(counters, event, { key: "order" });
   });
-  warn.mockClear();
-  await client.transaction(async (tx) => Promise.all([count(tx), count(tx)]));
-  expect(warn).toHaveBeenCalledOnce();
+  await expect(twoEvents).rejects.toThrow("update would be lost");
+  const twoCounts = client.transaction(async (tx) => Promise.all([count(tx), count(tx)]));
+  await expect(twoCounts).rejects.toThrow("update would be lost");
+  expect(await counters.endOffset()).toBe(0);
 });
 
 test("callers whose functions wait are rarely invited", async () => {

@@ -86,7 +86,9 @@ test("a tenant continues after a trim has removed the start of its gap", async (
   await done(0);
   await run(core().replica.trim([[1, 2999]]));
   // Another separator on the log empties the leader's cache of its jobs.
-  await run(queues().put({ ...named, name: "other", settings: { tenantSeparator: ":" } }));
+  await run(
+    queues().put({ ...named, name: "other", from: "earliest", settings: { tenantSeparator: ":" } }),
+  );
   expect(await take("a", { waitMs: 1000 })).toEqual(["2999/1"]);
 });
 

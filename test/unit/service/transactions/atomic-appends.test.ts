@@ -254,12 +254,16 @@ test("a call that ends early says whether it was sent", async () => {
   await expect(client.produceAtomic(parts)).rejects.toEqual(refusedWith("unavailable", "closed"));
 });
 
-test("a client warns of a check that undefined turns off", async () => {
-  const onWarning = vi.fn();
-  const client = (await start()).cluster.client({ onWarning });
-  const part = { log: client, records: ["v"], expectedOffset: undefined };
-  await client.produceAtomic([part], { after: undefined });
-  expect(onWarning.mock.calls.join()).toMatch(/after is undefined.*expectedOffset is undefined/);
+test("a client refuses a check that undefined turns off", async () => {
+  const client = (await start()).cluster.client();
+  const part = { log: client, records: ["v"] };
+  await expect(client.produceAtomic([part], { after: undefined })).rejects.toEqual(
+    refusedWith("invalid-request", "after is undefined"),
+  );
+  await expect(client.produceAtomic([{ ...part, expectedOffset: undefined }])).rejects.toEqual(
+    refusedWith("invalid-request", "expectedOffset is undefined"),
+  );
+  expect(await client.endOffset()).toBe(0);
 });
 
 test("calls of one turn share a request, but not their fate", async () => {
