@@ -74,7 +74,7 @@ async function expectQueueKept(httpAddr: string): Promise<void> {
   expect(jobs).toMatchObject([{ offset: 0, attempt: 1, error: "no address" }]);
 }
 
-describe.each([2, 3, 4, 5, 6, 7, 8, 9, 10, 11])("format %i", (format) => {
+describe.each([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])("format %i", (format) => {
   beforeEach(async () => unpack(format));
 
   test("opens with the same logs, settings, records, cursors, keys and producers", async () => {
@@ -99,8 +99,9 @@ describe.each([2, 3, 4, 5, 6, 7, 8, 9, 10, 11])("format %i", (format) => {
     await withNode("data", async (httpAddr) => {
       const billing = "PUT /logs/orders/cursors/billing";
       const { epoch } = answers["orders"]?.cursors[0] ?? {};
-      expect(await ask(httpAddr, billing, { offset: 4 })).toMatchObject({ code: "cursor-taken" });
-      expect(await ask(httpAddr, billing, { offset: 4, epoch })).toMatchObject({ offset: 4 });
+      const move = { from: 3, offset: 4 };
+      expect(await ask(httpAddr, billing, move)).toMatchObject({ code: "cursor-taken" });
+      expect(await ask(httpAddr, billing, { ...move, epoch })).toMatchObject({ offset: 4 });
       expect(await ask(httpAddr, "PUT /logs/deleted", {})).toMatchObject({ id: 7, endOffset: 0 });
       const gone = await ask(httpAddr, "PUT /logs/deleted/cursors/gone", { offset: 0 });
       expect(gone).toMatchObject({ id: 5, offset: 0 });

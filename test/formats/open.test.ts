@@ -15,7 +15,7 @@ import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
 import { unpackFormat } from "./packed.js";
 import { restoreInto } from "./unpacked.js";
 
-const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
+const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
 const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
 const values = [
   "first",
