@@ -3,7 +3,8 @@
  * The cluster must then come to rest, serve requests, and hold exactly what it acknowledged. In
  * some runs, a restored or recovered cluster takes over before that, and gets faults of its own.
  */
-import { formatFor } from "../../src/common/formats.js";
+import { formatFor, formatVersionMin } from "../../src/common/formats.js";
+import { formatVersionMax } from "../../src/storage/checkpoint/checkpoint.js";
 import { decodeBatch } from "../../src/common/record.js";
 import type { Message } from "../../src/raft/index.js";
 import type { CommitLog } from "../../src/storage/commit-log/commit-log.js";
@@ -322,9 +323,10 @@ class Run {
     upgrade.begin();
     const deadlineMs = upgrade.plan.staysFull ? simulation.nowMs + raiseMs : Infinity;
     await advance(upgrade.plan.staysFull ? Infinity : 2 * steps, () => {
-      if (simulation.nowMs <= deadlineMs) return upgrade.raise.isApplied;
+      if (simulation.nowMs <= deadlineMs) return upgrade.raise.applied >= formatVersionMin;
       return this.#world.violate("F4", "Disks that have only their reserve prevent the raise.");
     });
+    await advance(steps, () => upgrade.raise.applied >= formatVersionMax);
     await advance(steps / 2);
     this.#lastFaultyStep = simulation.stepCount;
     upgrade.end();

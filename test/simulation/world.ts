@@ -167,7 +167,7 @@ export class World {
       adjust: (parts) => ({
         ...parts,
         bucket: this.bucket?.site.view(name, parts.clock),
-        limits: { ...parts.limits, ...this.upgrade?.limitsOf(node) },
+        limits: { ...parts.limits, ...this.upgrade?.limitsOf(node, parts) },
       }),
       clockRate: () => this.rates.get(name) ?? 1,
       onStart: (started) => this.wallClocks.started(started),

@@ -8,7 +8,7 @@ import type { Handle } from "./handle.js";
 import { anyKeys, conditionOn } from "./keys.js";
 import type { Program } from "./program.js";
 import { isEventLog } from "./queues/plan.js";
-import { nameOf } from "./writes.js";
+import { conditionsOf, nameOf } from "./writes.js";
 import type { Write } from "./writes.js";
 
 export function appends(scene: Scene): Feature {
@@ -125,9 +125,9 @@ class NamedAppends {
   }
 
   async #send(program: Program, handle: Handle, write: Write): Promise<void> {
-    const { producer: id, records, ifUnchanged } = write;
+    const { producer: id, records } = write;
     const producer = handle.api.producer({ id });
-    const options = { sequence: this.#sent.indexOf(write), ifUnchanged };
+    const options = { sequence: this.#sent.indexOf(write), ...conditionsOf(write) };
     await this.#scene.writes.follow(program, write, producer.produceBatch(records, options));
     await producer.close();
   }

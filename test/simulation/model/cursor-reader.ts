@@ -1,7 +1,8 @@
 /**
  * One consumer with a cursor. A feature decides what the consumer does with each record. The
  * consumer must start where its cursor stood, and the records of an exclusive consumer must carry a
- * claim of its own.
+ * claim of its own. Such a consumer loses its claim only to a rival, and stops if an operator moves
+ * its cursor.
  */
 import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
 import type { Call } from "./call.js";
@@ -12,6 +13,16 @@ import { filterOf } from "./moves.js";
 import type { Step } from "./moves.js";
 import type { Program } from "./program.js";
 import { Reading } from "./reading.js";
+
+/** The shortest lease. Few runs would see the end of the default one. */
+export const shortLeaseMs = 1000;
+
+interface LoopOptions {
+  readonly cursor: string;
+  readonly follow: boolean;
+  readonly exclusive?: false;
+  readonly leaseMs?: number;
+}
 
 /** The loop that has each claim. */
 const holders = new WeakMap<Claim, CursorReader>();
@@ -25,11 +36,15 @@ export class CursorReader {
   readonly #pending: Promise<void>[] = [];
   #floor: number | undefined;
   #hasFailed = false;
+  /** The offset after the last record that a loop with a claim got. */
+  #given: number | undefined;
+  /** Set once a commit has shown the loop that an operator has moved its cursor ahead. */
+  #isOvertaken = false;
 
-  constructor(scene: Scene, program: Program) {
+  constructor(scene: Scene, program: Program, name?: string) {
     const { ledger } = scene;
     this.handle = program.anyHandle();
-    this.name = program.random.pick(program.plan.cursorNames);
+    this.name = name ?? program.random.pick(program.plan.cursorNames);
     this.#scene = scene;
     this.#program = program;
     this.#reading = new Reading(scene, this.handle, filterOf(this.name), (log, since, earliest) =>
@@ -40,38 +55,65 @@ export class CursorReader {
 
   /** Runs the loop. `finish` makes a call that moves the cursor past the record. */
   async run(finish: (record: CursorRecord) => Promise<Call>): Promise<void> {
-    const { handle, name } = this;
     const { random, plan } = this.#program;
-    const exclusive = random.chance(plan.exclusiveRate);
-    const options = { cursor: name, exclusive, follow: random.chance(0.7) };
+    const claim = random.chance(plan.exclusiveRate)
+      ? random.pick([{}, { leaseMs: shortLeaseMs }, { leaseMs: shortLeaseMs }])
+      : ({ exclusive: false } as const);
+    await this.#run({ cursor: this.name, ...claim, follow: random.chance(0.7) }, finish);
+  }
+
+  /** Runs a loop that only commits. */
+  async runCommits(): Promise<void> {
+    await this.run(async (record) => this.#commitAndLook(record));
+  }
+
+  /** Runs a loop that stands still for longer than its lease, once, before it commits a record. */
+  async runStalling(standStill: () => Promise<void>): Promise<void> {
+    let stall: Promise<void> | undefined;
+    const options = { cursor: this.name, leaseMs: shortLeaseMs, follow: true };
+    const finish = async (record: CursorRecord): Promise<Call> => {
+      await (stall ??= standStill());
+      return this.#commitAndLook(record);
+    };
+    await this.#run(options, finish, 3 * shortLeaseMs);
+  }
+
+  async #run(
+    options: LoopOptions,
+    finish: (record: CursorRecord) => Promise<Call>,
+    extraMs = 0,
+  ): Promise<void> {
+    const { handle, name } = this;
+    const signal = this.#program.signalFor(this.#program.random.between(200, 2500) + extraMs);
     const what = `loop ${JSON.stringify(options)} through ${String(handle)}`;
-    const call = this.#program.begin(what, this.#loop(options, finish));
+    const call = this.#program.begin(what, this.#loop({ ...options, signal }, finish));
     this.#scene.moves.all.push({ type: "loop", handle, name, call });
     await call.ended;
     await Promise.all(this.#pending);
     handle.checkError(call);
+    this.#checkLoss(call);
   }
 
   async #loop(
-    options: { readonly cursor: string; readonly exclusive: boolean; readonly follow: boolean },
+    options: LoopOptions & { readonly signal: AbortSignal },
     finish: (record: CursorRecord) => Promise<Call>,
   ): Promise<void> {
     const { random } = this.#program;
-    const signal = this.#program.signalFor(random.between(200, 2500));
     const [awaitRate, finishRate] = [random.pick([0, 0.5, 1]), random.pick([0.2, 0.7])];
     let left = random.integer(1, 16);
     const isEager = this.#program.plan.hasPipelines === true;
     const filter = filterOf(this.name);
-    for await (const record of this.handle.api.consume({ ...options, ...filter, signal })) {
+    for await (const record of this.handle.api.consume({ ...options, ...filter })) {
       this.#reading.got(record);
-      if (options.exclusive) this.#checkClaim(record);
+      if (options.exclusive !== false) this.#checkClaim(record);
       this.#floor ??= record.offset;
       if (!random.chance(finishRate)) continue;
       if (!isEager) await this.#program.pause(random.exponential(random.pick([1, 1, 100])));
       // To go on after a failed append would skip its record on purpose.
       if (this.#hasFailed) return;
-      const finishing = finish(record).then(({ answer }) => {
-        if (answer === undefined) this.#hasFailed = true;
+      const finishing = finish(record).then((call) => {
+        this.#checkLoss(call);
+        if (call.answer === undefined) this.#hasFailed = true;
         else this.passed(record);
       });
       this.#pending.push(finishing);
@@ -82,7 +124,7 @@ export class CursorReader {
     this.#reading.reachedEnd();
   }
 
-  #checkClaim({ epoch }: CursorRecord): void {
+  #checkClaim({ epoch, offset }: CursorRecord): void {
     const { ledger, world } = this.#scene;
     const { log } = this.handle;
     const claim = ledger.claims
@@ -90,7 +132,36 @@ export class CursorReader {
       .find((each) => each.epoch === epoch && (holders.get(each) ?? this) === this);
     const what = `a loop with the cursor ${this.name} through ${String(this.handle)}`;
     if (claim === undefined) return world.violate("epoch", `${what} doesn't own epoch ${epoch}`);
+    if (this.#isOvertaken) world.violate("skipped", `${what} ignores an operator's move`);
     holders.set(claim, this);
+    this.#given = offset + 1;
+  }
+
+  /** However long a loop with a claim is silent, only a rival can take its cursor. */
+  #checkLoss({ error }: Call): void {
+    const { ledger, world } = this.#scene;
+    if (error?.code !== "cursor-taken" || this.#given === undefined) return;
+    const claims = ledger.claims.filter(
+      ({ log, name, at }) =>
+        log === this.handle.log?.id && name === this.name && at >= this.beganAt,
+    );
+    const hasRival = new Set(claims.map(({ holder }) => holder)).size > 1;
+    if (hasRival || ledger.replacedAt >= this.beganAt) return world.count("claims lost");
+    const what = `a loop with the cursor ${this.name} through ${String(this.handle)}`;
+    world.fail("innocent", `${what} has no rival, but is told: ${error.message}`);
+  }
+
+  /** Commits, and notes if the cursor was past a record that the loop with the claim hasn't got. */
+  async #commitAndLook(record: CursorRecord): Promise<Call> {
+    const { ledger, world } = this.#scene;
+    const call = await this.commit(record);
+    const { log } = this.handle;
+    if (call.answer === undefined || log === undefined || this.#given === undefined) return call;
+    const next = log.next(filterOf(this.name), this.#given)?.offset ?? Infinity;
+    const states = ledger.statesSince(log, this.name, call.beganAt);
+    this.#isOvertaken ||= states.length > 0 && states.every(({ offset }) => offset > next);
+    if (this.#isOvertaken) world.count("commits after an operator's move ahead");
+    return call;
   }
 
   get beganAt(): number {

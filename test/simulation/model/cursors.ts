@@ -1,21 +1,23 @@
 /**
- * Consumers that commit, and operators who set, reset, show and delete cursors. Each claim has a
- * higher epoch than all earlier claims under that name. moves.ts checks how cursors move.
+ * Consumers that commit or stall, and operators who set, reset, show and delete cursors. Each claim
+ * has a higher epoch than all earlier claims under that name. moves.ts checks how cursors move.
  */
 import type { CursorDescription } from "../../../src/common/api/log-description.js";
 import { mayActAt } from "./call.js";
 import type { Call } from "./call.js";
-import { CursorReader } from "./cursor-reader.js";
+import { CursorReader, shortLeaseMs } from "./cursor-reader.js";
 import type { Feature, Scene } from "./feature.js";
 import type { Handle } from "./handle.js";
 import type { Program } from "./program.js";
 
 export function cursors(scene: Scene): Feature {
   const operator = new Operator(scene);
-  const commit = async (program: Program): Promise<void> => {
-    const reader = new CursorReader(scene, program);
-    await reader.run(async (record) => reader.commit(record));
-  };
+  const commit = async (program: Program): Promise<void> =>
+    new CursorReader(scene, program).runCommits();
+  scene.ledger.cursorWatchers.push(({ type }, { fault }) => {
+    if (fault === undefined && (type === "lapse" || type === "resume"))
+      scene.world.count(`changes of a claim: ${type}`);
+  });
   const onAny =
     (run: (program: Program, handle: Handle, name: string) => Promise<unknown>) =>
     async (program: Program): Promise<unknown> =>
@@ -27,6 +29,7 @@ export function cursors(scene: Scene): Feature {
   return {
     actions: {
       commit: { weight: 7, isLong: true, run: commit },
+      stall: { weight: 1, isLong: true, run: async (program) => stall(scene, program) },
       set: { weight: 5, run: onAny(async (...terms) => operator.set(...terms)) },
       show: { weight: 1, run: onAny(async (...terms) => operator.show(...terms)) },
       delete: { weight: 1.5, run: onAny(async (...terms) => operator.delete(...terms)) },
@@ -41,6 +44,20 @@ export function cursors(scene: Scene): Feature {
       scene.world.violate("limit", `there were ${peaks.cursors} cursors, not ${cursorsMax}`);
     },
   };
+}
+
+/** Runs a consumer whose process stands still. Half of them have a cursor without any rival. */
+async function stall(scene: Scene, parent: Program): Promise<void> {
+  const { random, plan } = parent;
+  const own = `all-${parent.name}`;
+  const name = random.chance(0.5) ? own : random.pick(plan.cursorNames);
+  await parent.withChild(async (program) =>
+    new CursorReader(scene, program, name).runStalling(async () => {
+      program.freeze();
+      await parent.pause(random.between(shortLeaseMs, 2.5 * shortLeaseMs));
+      program.thaw();
+    }),
+  );
 }
 
 /** A cursor at offset 0 is shown at the start of its log. */

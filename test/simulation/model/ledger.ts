@@ -121,7 +121,8 @@ export class TrueLog {
   }
 }
 
-export interface CursorState extends Moment, Pick<CursorRow, "offset" | "epoch" | "holder"> {
+export interface CursorState
+  extends Moment, Pick<CursorRow, "offset" | "epoch" | "holder" | "isLapsed"> {
   /** Where the cursor's log started. */
   readonly startOffset: number;
 }
@@ -135,7 +136,7 @@ export interface TrueCursor {
   deletedAt: number;
 }
 
-export interface Claim extends Pick<CursorRow, "log" | "name" | "epoch"> {
+export interface Claim extends Pick<CursorRow, "log" | "name" | "epoch" | "holder"> {
   readonly at: number;
 }
 
@@ -165,6 +166,8 @@ export class Ledger {
   readonly cursors = new Map<number, TrueCursor>();
   /** Includes claims that no state shows, because the same entry has deleted the cursor. */
   readonly claims: Claim[] = [];
+  /** When a restored or recovered cluster last took over, which ends all claims. */
+  replacedAt = -1;
   readonly cursorWatchers: CursorWatcher[] = [];
   /** Called when a restored or recovered cluster takes over. */
   readonly clusterWatchers: (() => void)[] = [];
@@ -299,6 +302,7 @@ export class Ledger {
 
   /** Goes on with the state that a restore or a recovery has made. Terms may start again. */
   noteNewCluster(state: Checkpoint): void {
+    this.replacedAt = this.now;
     this.#newest = { term: 0, sinceMs: this.wallMs };
     this.#note({ ...state, configurationIndex: state.appliedIndex }, []);
     for (const watch of this.clusterWatchers) watch();
@@ -358,13 +362,14 @@ export class Ledger {
   }
 
   #noteCursors(rows: readonly CursorRow[], moment: Moment): void {
-    for (const { cursor: id, name, offset, epoch, holder, ...row } of rows) {
+    for (const { cursor: id, name, offset, epoch, holder, isLapsed, ...row } of rows) {
       const log = this.#logOf(row.log);
       const cursor = this.cursors.get(id) ?? { id, log, name, states: [], deletedAt: Infinity };
       this.cursors.set(id, cursor);
       const last = cursor.states.at(-1);
-      if (last?.offset === offset && last.epoch === epoch) continue;
-      cursor.states.push({ ...moment, offset, epoch, holder, startOffset: log.startOffset });
+      if (last?.offset === offset && last.epoch === epoch && last.holder === holder) continue;
+      const { startOffset } = log;
+      cursor.states.push({ ...moment, offset, epoch, holder, isLapsed, startOffset });
     }
     for (const cursor of this.liveCursors()) {
       if (!rows.some((row) => row.cursor === cursor.id)) cursor.deletedAt = this.now;

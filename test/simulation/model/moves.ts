@@ -101,8 +101,8 @@ function isMoved(
   const wantedFrom = (offset: number): number =>
     log.next(filterOf(name), offset || after.startOffset, after.at)?.offset ?? Infinity;
   // A former holder may move the cursor until somebody else claims it.
-  const fences = [before, after].flatMap(({ holder, epoch }) =>
-    holder === "" ? [0, epoch - 1] : [epoch],
+  const fences = [before, after].flatMap(({ holder, epoch, isLapsed }) =>
+    holder === "" ? [0, isLapsed ? epoch : epoch - 1] : [epoch],
   );
   // A move from the oldest record is stored as one from 0. If another reader's commit of a trimmed
   // record comes first, the move still applies, and passes only records that are gone.
@@ -112,8 +112,9 @@ function isMoved(
         offset === 0 && at < after.at && call.beganAt <= (states[nth + 1]?.at ?? Infinity),
     );
   const endOf = (move: Move, from: number): number | undefined => {
-    if (!("to" in move) || !fences.includes("epoch" in move ? move.epoch : 0)) return undefined;
+    // An operator needs no claim.
     if (move.type === "set") return move.reset ? move.to : Math.max(from, move.to);
+    if (!("to" in move) || !fences.includes(move.epoch)) return undefined;
     const first = isFromOldest(move) ? Math.max(from, after.startOffset) : from;
     return wantedFrom(first) >= move.floor ? Math.max(from, move.to) : undefined;
   };

@@ -53,7 +53,10 @@ export function pipelines({ world, writes }: Scene): Feature {
     const keyRate = random.pick([0.93, 0.93, 0.5]);
     const send = async (write: Write): Promise<unknown> => {
       const idempotencyKey = random.chance(keyRate) ? write.records[0]?.value : undefined;
-      return writes.send(program, write, { idempotencyKey, ...anyPatience(program) });
+      return writes.send(program, write, {
+        ...(idempotencyKey && { idempotencyKey }),
+        ...anyPatience(program),
+      });
     };
     await Promise.all(made.map(send));
   };

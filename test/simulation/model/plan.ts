@@ -33,7 +33,7 @@ export interface ModelPlan {
   readonly retentions: readonly LogSettings[];
   /** Share of the calls of `client.log` with the option `create`. */
   readonly createRate: number;
-  /** Share of the loops with a cursor that claim it. */
+  /** Share of the loops with a cursor that claim it, as they do by default. */
   readonly exclusiveRate: number;
   /** Whether all nodes restart before only a quorum heals. */
   readonly restartsQuorum: boolean;
@@ -121,7 +121,7 @@ function planPrograms(random: SeededRandom): Omit<ModelPlan, "httpRate"> {
     retentionRate: random.pick([0, 0.6, 1]),
     retentions: [{ retentionBytes: 200 }, { retentionMs: 100 }, { retentionMs: 600 }],
     createRate: random.pick([0, 0, 0.1]),
-    exclusiveRate: random.pick([0, 0.3, 0.7]),
+    exclusiveRate: random.pick([0.3, 0.7, 1]),
     restartsQuorum: random.chance(0.4),
     limits: {
       ...(random.chance(0.6) ? { producers } : {}),

@@ -110,6 +110,14 @@ export class Program {
     return new Program(this.#scene, this.plan, `${this.name}/${this.#childCount}`);
   }
 
+  /** Runs work in another process, which is stopped with this one. */
+  async withChild(work: (child: Program) => Promise<void>): Promise<void> {
+    const child = this.spawn();
+    this.#stopping.signal.addEventListener("abort", () => child.stop());
+    await work(child);
+    child.die();
+  }
+
   /** Ends the process. Its calls never end. */
   die(): void {
     this.#process.end();
@@ -191,6 +199,8 @@ export class Program {
     };
     const fail = (error: unknown): void => {
       if (!(error instanceof ProglogError) || error.code === "internal") throw error;
+      // Such a refusal is the model's own mistake, and would leave a feature untested.
+      if (/^(\S+: )?Option \w+ is undefined/.test(error.message)) throw error;
       call.error = error;
       end(`${error.code}, ${String(error.outcome)}: ${error.message}`);
     };

@@ -30,6 +30,14 @@ export type WriteConditions = Pick<Write, "expectedOffset" | "ifUnchanged" | "pr
 /** Errors which say that the cluster has judged an append and found a condition unmet. */
 const verdicts = new Set(["key-changed", "expected-offset-mismatch", "cursor-moved"]);
 
+/** Returns the conditions that an append has. A client refuses one that is `undefined`. */
+export function conditionsOf({ expectedOffset, ifUnchanged }: Write) {
+  return {
+    ...(expectedOffset !== undefined && { expectedOffset }),
+    ...(ifUnchanged && { ifUnchanged }),
+  };
+}
+
 export class Writes {
   readonly all: Write[] = [];
   readonly order = new Order();
@@ -74,8 +82,8 @@ export class Writes {
 
   /** Sends an append through its log's object, and checks the answer. */
   async send(program: Program, write: Write, options: AppendOptions = {}): Promise<Call> {
-    const { handle, records, expectedOffset, ifUnchanged } = write;
-    const terms = { ...options, expectedOffset, ifUnchanged };
+    const { handle, records } = write;
+    const terms = { ...options, ...conditionsOf(write) };
     // Rows that aren't awaited give a result something to overtake.
     const rowCount = options.after !== undefined && program.random.chance(0.1) ? 2 : 0;
     const rows = Array.from({ length: rowCount }, async () =>

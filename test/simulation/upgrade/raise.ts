@@ -1,11 +1,12 @@
 /**
  * Follows the entries that raise the disk format, and checks I16: a leader without `limits.format`
- * proposes no command before such an entry. It only watches.
+ * proposes no command before it has raised the format to `formatVersionMin`, and raises it further
+ * only once every member is upgraded. It only watches.
  */
 import { formatVersionMin } from "../../../src/common/formats.js";
 import { Raft } from "../../../src/raft/index.js";
 import type { Proposal } from "../../../src/raft/index.js";
-import { formatOf } from "../../../src/storage/checkpoint/checkpoint.js";
+import { formatOf, formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { frameKinds } from "../../../src/storage/frame.js";
 import type { NodeLife, SimulatedNode } from "../../../src/testing/simulated/node.js";
@@ -16,20 +17,21 @@ import type { Stage } from "./plan.js";
 interface Entry {
   readonly index: number;
   readonly term: number;
+  readonly format: number;
 }
 
 /** The position of the kind in a frame's header. */
 const kindAt = 5;
 
 export class Raise {
-  /** True once any node has applied the raise. */
-  isApplied = false;
+  /** The newest format that any node has applied since the upgrade began. */
+  applied = 0;
   readonly #world: World;
   readonly #isUpgraded: (node: SimulatedNode) => boolean;
   /** Several leaders may propose the raise. A later one may replace an earlier one's entry. */
   readonly #entries: Entry[] = [];
-  /** The processes that have started to save a checkpoint in the new format. */
-  readonly #saving = new WeakSet<NodeLife>();
+  /** The format of the last checkpoint that each process has started to save. */
+  readonly #saving = new WeakMap<NodeLife, number>();
 
   constructor(world: World, isUpgraded: (node: SimulatedNode) => boolean) {
     this.#world = world;
@@ -57,8 +59,11 @@ export class Raise {
     const { term, state } = node.life.core.replica;
     for (const [nth, { data }] of proposals.entries()) {
       const index = lastIndex + nth + 1;
-      if (data[kindAt] === frameKinds.format) this.#noteEntry(node, { index, term });
-      else if (state.format < formatVersionMin && this.#entryOf(node.life) === undefined) {
+      if (data[kindAt] === frameKinds.format) {
+        const isNewest = Buffer.from(data).includes(`"format":${formatVersionMax}`);
+        const format = isNewest ? formatVersionMax : formatVersionMin;
+        this.#noteEntry(node, { index, term, format });
+      } else if (state.format < formatVersionMin && !this.#entryOf(node.life, formatVersionMin)) {
         const what = `proposes entry ${index} of kind ${String(data[kindAt])}`;
         world.fail("I16", `${node.name}: ${what} in format ${state.format}`);
       }
@@ -67,8 +72,13 @@ export class Raise {
 
   #noteEntry({ name, life }: SimulatedNode, entry: Entry): void {
     const world = this.#world;
-    world.note(name, "raise", `entry ${entry.index} of term ${entry.term}`);
-    if (this.#entries.push(entry) > 1) {
+    world.note(name, "raise", `to ${entry.format}, entry ${entry.index} of term ${entry.term}`);
+    const old = world.nodes.find((node) => !this.#isUpgraded(node));
+    if (entry.format > formatVersionMin && old !== undefined)
+      world.fail("I16", `${name}: proposes format ${entry.format} before ${old.name} is upgraded`);
+    const isAgain = this.#entries.some(({ format }) => format === entry.format);
+    this.#entries.push(entry);
+    if (isAgain) {
       world.count("raises proposed again");
       return;
     }
@@ -77,9 +87,11 @@ export class Raise {
     if (indexes.size > 1) world.count("raises with checkpoints at different entries");
   }
 
-  /** Returns the raise in a node's Raft log, if there is one. */
-  #entryOf({ core: { replica } }: NodeLife): Entry | undefined {
-    return this.#entries.find(({ index, term }) => replica.termAt(index) === term);
+  /** Returns the raise to a format in a node's Raft log, if there is one. */
+  #entryOf({ core: { replica } }: NodeLife, to: number): Entry | undefined {
+    return this.#entries.find(
+      ({ index, term, format }) => format === to && replica.termAt(index) === term,
+    );
   }
 
   /** Call this before a node saves a checkpoint, either its own or that of a snapshot. */
@@ -87,34 +99,45 @@ export class Raise {
     if (node.life === undefined) return;
     const { appliedIndex, state } = node.life.core.replica;
     const isNew = formatOf(checkpoint) >= formatVersionMin;
-    if (isNew) this.#saving.add(node.life);
+    this.#saving.set(node.life, formatOf(checkpoint));
     const isSnapshot = appliedIndex < checkpoint.appliedIndex;
     if (isSnapshot && state.format < formatVersionMin && this.#isUpgraded(node))
       this.#world.count(`snapshots of the ${isNew ? "new" : "old"} format for an old state`);
   }
 
-  /** Returns how far a node is, or undefined if the raise hasn't started or is over for it. */
-  stageOf({ life, disk }: SimulatedNode): Stage | undefined {
+  /** Returns how far a node is, or undefined if no raise is under way for it. */
+  stageOf(node: SimulatedNode): Stage | undefined {
+    const [first, second] = [formatVersionMin, formatVersionMax].map((to) =>
+      this.#stageOf(node, to),
+    );
+    return first ?? second;
+  }
+
+  #stageOf({ life, disk }: SimulatedNode, to: number): Stage | undefined {
     if (life === undefined) return undefined;
     const { replica } = life.core;
-    const entry = this.#entryOf(life);
-    if (replica.state.format >= formatVersionMin) {
-      this.isApplied = true;
+    const entry = this.#entryOf(life, to);
+    if (replica.state.format >= to) {
+      this.applied = Math.max(this.applied, to);
       if (entry === undefined || durableImage(disk).checkpointIndex >= entry.index)
         return undefined;
-      return this.#saving.has(life) ? "during the checkpoint" : "before the checkpoint";
+      return (this.#saving.get(life) ?? 0) >= to
+        ? "during the checkpoint"
+        : "before the checkpoint";
     }
-    if (entry === undefined) return this.#isDue ? "before the proposal" : undefined;
+    if (entry === undefined) return this.#isDue(to) ? "before the proposal" : undefined;
     // A follower learns of the commit after its leader.
-    const isCommitted = this.isApplied || replica.status().commitIndex >= entry.index;
+    const isCommitted = this.applied >= to || replica.status().commitIndex >= entry.index;
     if (durableImage(disk).terms.get(entry.index) !== entry.term) return "before the sync";
     return isCommitted ? "before it is applied" : "before the commit";
   }
 
-  /** True if an upgraded node leads, and hasn't proposed the raise yet. */
-  get #isDue(): boolean {
+  /** True if an upgraded node leads, and could propose the raise, but hasn't yet. */
+  #isDue(to: number): boolean {
     const leader = this.#world.leader();
-    if (this.isApplied || leader?.life === undefined) return false;
-    return this.#isUpgraded(leader) && this.#entryOf(leader.life) === undefined;
+    if (this.applied >= to || leader?.life === undefined) return false;
+    if (to > formatVersionMin && this.applied < formatVersionMin) return false;
+    const needed = to > formatVersionMin ? this.#world.nodes : [leader];
+    return needed.every(this.#isUpgraded) && this.#entryOf(leader.life, to) === undefined;
   }
 }

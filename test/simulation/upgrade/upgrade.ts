@@ -1,21 +1,32 @@
 /**
  * An upgrade from an old disk format. Nodes first run with `limits.format`, and store what that
  * format can hold. They then restart without the limit, while clients and faults continue, and a
- * leader raises the format. In the end, every member must have the new format, and its features
- * must work. The run's usual checks cover the records.
+ * leader raises the format to `formatVersionMin`. A lapsed claim or a deleted queue raises it to the
+ * newest one. In the end, every member must have that format, and its features must work. The run's
+ * usual checks cover the records.
  */
-import type { NodeLimits } from "../../../src/agent/node-core.js";
+import type { NodeCoreParts } from "../../../src/agent/node-core.js";
 import type { Client } from "../../../src/client/client.js";
 import { formatFor, formatVersionMin } from "../../../src/common/formats.js";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
 import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { Faults } from "../faults.js";
+import { SimulatedCaller } from "../programs/caller.js";
 import { SimulatedProgram } from "../programs/programs.js";
 import type { World } from "../world.js";
 import type { UpgradePlan } from "./plan.js";
 import { Raise } from "./raise.js";
 import { Strikes } from "./strikes.js";
+
+const retryMs = 200;
+
+async function deleteQueue(client: Client): Promise<void> {
+  const queue = client.queue("deleted", { from: "latest" });
+  await queue.set({});
+  await queue.delete();
+}
 
 export class Upgrade {
   readonly plan: UpgradePlan;
@@ -23,6 +34,7 @@ export class Upgrade {
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #strikes: Strikes;
+  readonly #caller: SimulatedCaller;
   /** The nodes whose next start is without the limit. */
   readonly #upgraded = new Set<SimulatedNode>();
   /** The processes that have started with the limit. */
@@ -31,20 +43,23 @@ export class Upgrade {
   readonly #deferred: (() => void)[] = [];
   #laggard: SimulatedNode | undefined;
   #hasBegun = false;
+  #isOver = false;
   #tryCount = 0;
 
   constructor(world: World, faults: Faults, plan: UpgradePlan) {
     this.plan = plan;
-    this.raise = new Raise(world, (node) => this.#hasBegun && !this.#isLimited(node));
+    this.raise = new Raise(world, (node) => this.#upgraded.has(node) && !this.#isLimited(node));
     this.#world = world;
     this.#random = new SeededRandom(world.plan.seed, "upgrade");
+    this.#caller = new SimulatedCaller(world, "raiser");
     this.#strikes = new Strikes(world, faults, plan.strikes);
   }
 
-  /** Returns the limits for a node that starts now. */
-  limitsOf(node: SimulatedNode): Pick<NodeLimits, "format"> {
+  /** Returns the limits for a node that starts now, and sets the format that it announces. */
+  limitsOf(node: SimulatedNode, { self }: NodeCoreParts): NodeCoreParts["limits"] {
     if (this.#upgraded.has(node) || node.process === undefined) return {};
     this.#limited.add(node.process);
+    Object.assign(self, { format: formatVersionMin });
     // No entry raises the format to 2. It starts with the first named log.
     return { format: this.plan.format === formatFor.logs ? 1 : this.plan.format };
   }
@@ -78,11 +93,37 @@ export class Upgrade {
     this.#world.count(isRolling ? "rolling upgrades" : "upgrades of all nodes at once");
     if (staysFull) this.#leaveOnlyReserves();
     if (laggardReturns === "with the upgrade") this.#startLaggard();
+    this.from(formatVersionMin, () => void this.#askForNewestFormat());
     let delayMs = 0;
     for (const node of this.#random.shuffled(nodes)) {
       simulation.schedule(delayMs, () => this.#restart(node));
       if (isRolling) delayMs += this.#random.exponential(1.5 * plan.options.electionTimeoutMs);
     }
+  }
+
+  /** Deletes queues, or lets claims lapse, until one of them has raised the format. */
+  async #askForNewestFormat(): Promise<void> {
+    const program = new SimulatedProgram(this.#world, "raiser");
+    const isByLapse = this.#random.chance(0.5);
+    const { simulation } = this.#world;
+    while (!this.#isOver && this.raise.applied < formatVersionMax) {
+      await program.insist(async (client) => {
+        if (this.#isOver) return;
+        await (isByLapse ? this.#abandonClaim() : deleteQueue(client));
+      });
+      await new Promise<void>((resolve) => void simulation.schedule(retryMs, resolve));
+    }
+    await program.close();
+  }
+
+  async #abandonClaim(): Promise<void> {
+    const { nodes, plan } = this.#world;
+    const place = { log: "default", name: "abandoned" };
+    const { host } = this.#random.pick(nodes);
+    await this.#caller.call(host, plan.clients.timeoutMs, async ({ cursors }) => {
+      await cursors.change({ type: "put", ...place, offset: 0 });
+      await cursors.change({ type: "claim", ...place, holder: "raiser", leaseMs: 1000 });
+    });
   }
 
   /** Appends are refused then, but the raise must succeed. Without it, nothing can be deleted. */
@@ -120,6 +161,9 @@ export class Upgrade {
   /** Call this after each step of a node. */
   look(node: SimulatedNode): void {
     const { nodes } = this.#world;
+    // As a leader, an earlier release never asks for the newest format.
+    if (this.#isLimited(node) && node.life !== undefined)
+      node.life.core.replica.formats.tryNewest = async () => false;
     if (!this.#hasBegun) {
       const { format = 1 } = node.life?.core.replica.state ?? {};
       if (format <= this.plan.format) return;
@@ -127,13 +171,14 @@ export class Upgrade {
     }
     const stage = this.raise.stageOf(node);
     if (stage !== undefined) this.#strikes.look(node, stage);
-    if (this.raise.isApplied) this.#startLaggard();
+    if (this.raise.applied >= formatVersionMin) this.#startLaggard();
     const isDone = this.#upgraded.size === nodes.length && !nodes.some((n) => this.#isLimited(n));
     if (isDone) for (const start of this.#deferred.splice(0)) start();
   }
 
   /** Ends the faults, and the processes that still have the limit. */
   end(): void {
+    this.#isOver = true;
     this.#strikes.end();
     this.#deferred.length = 0;
     for (const node of this.#world.nodes) {
@@ -146,6 +191,7 @@ export class Upgrade {
   async useNewFeatures(): Promise<void> {
     const program = new SimulatedProgram(this.#world, "upgrader");
     await program.insist(async (client) => this.#shareCursor(client));
+    while (this.raise.applied < formatVersionMax) await program.insist(deleteQueue);
     await program.close();
   }
 
@@ -172,7 +218,7 @@ export class Upgrade {
   judge(): void {
     for (const { name, life } of this.#world.nodes) {
       const format = life?.core.replica.state.format;
-      if (format === formatVersionMin) continue;
+      if (format === formatVersionMax) continue;
       this.#world.violate("format", `${name} has format ${String(format)} after the upgrade`);
     }
   }

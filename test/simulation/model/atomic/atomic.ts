@@ -13,6 +13,7 @@ import type { Feature, Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
 import { nameOf } from "../writes.js";
+import { conditionsOf } from "../writes.js";
 import type { Write } from "../writes.js";
 import type { AtomicPlan } from "./plan.js";
 
@@ -142,8 +143,8 @@ class Bank {
     const checks = checked.map(({ handle, key, lastOffset }) => {
       return { log: handle.api, records: [], ifUnchanged: { [key]: lastOffset } };
     });
-    const appends = parts.map(({ handle, records, expectedOffset, ifUnchanged }) => {
-      return { log: handle.api, records, expectedOffset, ifUnchanged };
+    const appends = parts.map((write) => {
+      return { log: write.handle.api, records: write.records, ...conditionsOf(write) };
     });
     const work = program.client.produceAtomic([...checks, ...appends], options);
     const placeOf = async (at: number) => ({

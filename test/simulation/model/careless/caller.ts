@@ -7,6 +7,7 @@ import type { Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import { anyKeys, conditionOn } from "../keys.js";
 import type { Program } from "../program.js";
+import { conditionsOf } from "../writes.js";
 import type { Write } from "../writes.js";
 import { recordBytesMax } from "./plan.js";
 import type { CarelessPlan, Trait } from "./plan.js";
@@ -234,13 +235,9 @@ export class Caller {
     return target.produce(value, { ...key, ...terms });
   }
 
-  #partOf({ handle, records, expectedOffset, ifUnchanged }: Write, flaw?: Append["flaw"]) {
-    const part = {
-      log: handle.api,
-      records,
-      ...(expectedOffset !== undefined && { expectedOffset }),
-      ...(ifUnchanged && { ifUnchanged }),
-    };
+  #partOf(write: Write, flaw?: Append["flaw"]) {
+    const { handle, records } = write;
+    const part = { log: handle.api, records, ...conditionsOf(write) };
     if (flaw === "invalid-request")
       return { ...part, records: records.map(({ value }) => ({ value, key: "\ud800" })) };
     if (flaw !== "invalid-value") return part;

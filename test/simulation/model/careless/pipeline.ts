@@ -92,7 +92,8 @@ export class Pipeline {
     const to = record.offset + 1;
     const what = `commit of ${name} to ${to}`;
     const call = this.#caller.program.begin(what, record.commit());
-    moves.all.push({ type: "commit", handle, name, call, floor: this.#floor, to, epoch: 0 });
+    const step = { floor: this.#floor, to, epoch: record.epoch };
+    moves.all.push({ type: "commit", handle, name, call, ...step });
     void call.ended.then(() => {
       if (call.answer === undefined || handle.log === undefined) return;
       if (!ledger.statesSince(handle.log, name, call.beganAt).some(({ offset }) => offset >= to))
@@ -105,7 +106,7 @@ export class Pipeline {
     const { moves, writes } = this.#scene;
     const made = this.#caller.append(target, { after, earlier: [...this.#calls] });
     const [write] = made.parts;
-    const step = { floor: this.#floor, to: after.offset + 1, epoch: 0 };
+    const step = { floor: this.#floor, to: after.offset + 1, epoch: after.epoch };
     for (const call of write.calls)
       moves.all.push({
         type: "after",

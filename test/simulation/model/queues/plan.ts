@@ -38,7 +38,7 @@ export function withQueues(plan: Plan): Plan {
       backoffMs: random.pick([0, 30, 300]),
       backoffMsMax: random.pick([100, 1000]),
       leaseMs: random.pick([150, 400, 1000, 3000]),
-      deadMs: random.pick([300, 86_400_000, 86_400_000]),
+      deadMs: random.pick([300, 86_400_000, 0]),
       order: random.chance(0.8) ? "key" : "none",
     },
     reorders: random.chance(0.15),

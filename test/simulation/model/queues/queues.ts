@@ -213,7 +213,11 @@ class Office {
     const queue =
       results === undefined
         ? plain
-        : handle.api.queue(plain.name, { ...this.#plan.settings, results: results.api });
+        : handle.api.queue(plain.name, {
+            ...this.#plan.settings,
+            from: "earliest",
+            results: results.api,
+          });
     return new Worker({ ...parts, handle, queue, results, program, isDiligent, slowKey });
   }
 
@@ -246,7 +250,7 @@ class Office {
     }
   }
 
-  /** Asks for the status without options, which may create the queue. */
+  /** Asks for the status without options. That creates the queue, unless it would repeat jobs. */
   async look(program: Program): Promise<void> {
     const { handle, queue } = this.any(program);
     await this.status(program, { handle, queue: handle.api.queue(queue.name) });
@@ -396,7 +400,7 @@ class Office {
     // The worker of a deleted queue may serve a new one of that name, and hold up its busy key.
     for (const [queue, { worker }] of this.#finishers) if (!live.includes(queue)) worker.goOn();
     const busy = live.filter((queue) => queue.unfinished().length > 0);
-    for (const queue of busy) this.#finish(program, queue, placeOf(queue));
+    for (const queue of busy) this.#finish(program, queue, this.#asStored(program, queue));
     if (busy.length > 0) {
       await Promise.all(live.map(async (queue) => this.#clear(program, queue, placeOf(queue))));
       return false;
@@ -407,6 +411,14 @@ class Office {
       live.map(async (queue) => this.status(program, placeOf(queue))),
     );
     return shown.every(Boolean);
+  }
+
+  /** A worker refuses to start if its options are stricter than the queue's settings. */
+  #asStored(program: Program, { log, name, settings }: TrueQueue): QueueRef {
+    const handle = program.handle(log.name);
+    const { attempts, order } = settings.at(-1) ?? this.#plan.settings;
+    const options = { ...this.#plan.settings, attempts, order, from: "earliest" } as const;
+    return { handle, queue: handle.api.queue(name, options) };
   }
 
   /** On a bad day, a job of the busy key runs until the jobs of all other keys are done. */

@@ -54,7 +54,7 @@ export class Tables {
       world.fail("table", `the table of ${owner.name} has stopped: ${String(error)}`);
     };
     const least = log.records.length;
-    const opening = owner.handle(log.name).api.table({ keyPrefix, onError });
+    const opening = owner.handle(log.name).api.table({ ...(keyPrefix && { keyPrefix }), onError });
     this.#openingCount += 1;
     const { answer } = await owner.call(`table of ${String(log)} ${keyPrefix ?? ""}`, opening);
     this.#openingCount -= 1;
