@@ -359,7 +359,7 @@ describe("a backup of one log", () => {
     const given = [holeOf(0, far, 5), one, holeOf(far + 2, far, 1000), other];
     const disk = quickDisk();
     const backup = await backupOf([...given, holeOf(2 * far + 3, 2, 2000)]);
-    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(11);
+    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(12);
     const started = await startOn(disk);
     const { logs } = started.life.core;
     const log = logs.records((await settled(started, logs.find(logName))).id);
@@ -384,7 +384,7 @@ describe("a backup of one log", () => {
   });
 
   test("has the newest disk format, even if it needs nothing of it", async () => {
-    expect((await restored(quickDisk())).checkpoint.format).toBe(11);
+    expect((await restored(quickDisk())).checkpoint.format).toBe(12);
   });
 
   test("keeps the end of a named log whose records have all expired", async () => {
@@ -538,7 +538,7 @@ describe("a backup of a cluster", () => {
     ]);
   });
 
-  test("isn't sent to a command before the last release, which is told to upgrade", async () => {
+  test("isn't sent to a command that lacks its format, which is told to upgrade", async () => {
     const started = await source();
     const pieces: Buffer[] = [];
     const send = async (format: number): Promise<void> =>
@@ -547,10 +547,10 @@ describe("a backup of a cluster", () => {
         backupsOf(started).send(async (bytes) => void pieces.push(bytes), format),
       );
     const message: unknown = expect.stringContaining("Upgrade it");
-    for (const format of [0, 10])
+    for (const format of [0, 10, 11])
       await expect(send(format)).rejects.toMatchObject({ code: "unsafe-change", message });
     expect(pieces).toEqual([]);
-    await send(11);
+    await send(12);
     expect(pieces).not.toEqual([]);
   });
 

@@ -40,9 +40,9 @@ const textsOf = (records: readonly CursorRecord[]): string[] => records.map((eac
 describe("a loop with a cursor", () => {
   test("goes on after the last committed record", async () => {
     const { cluster, orders } = await start();
+    expect(textsOf(await take(orders, 1))).toEqual(["a"]);
     const [first] = await take(orders, 1);
     expect(first?.text()).toBe("a");
-    expect(textsOf(await take(orders, 1))).toEqual(["a"]);
     await first?.commit();
     cluster.leader()?.crash();
     const other = cluster.client().log("orders");
@@ -128,7 +128,7 @@ describe("an append after a record", () => {
   test("is refused if the cursor has moved, and then ends the loop", async () => {
     const { cluster, client, orders } = await start();
     const late = cluster.client();
-    const loop = late.log("orders").consume({ cursor: "billing" });
+    const loop = late.log("orders").consume({ cursor: "billing", exclusive: false });
     const { value: after } = await loop.next();
     await (await take(orders, 1))[0]?.commit();
     const moved = { code: "cursor-moved", outcome: "not_applied", fields: { offset: 1 } };
@@ -149,7 +149,7 @@ describe("an append after a record", () => {
     await expect(commit).rejects.toMatchObject(refused);
     expect(await client.produce("x", { after: first })).toMatchObject({ offset: 0 });
     await expect(client.produce("x", { after: first })).rejects.toMatchObject({
-      code: "cursor-moved",
+      code: "invalid-request",
     });
     expect(await client.produce("y", { after: second })).toMatchObject({ offset: 1 });
   });
@@ -206,7 +206,7 @@ describe("an append after a record", () => {
       const committed = hasCommit ? first?.commit() : undefined;
       const settled: string[] = [];
       const append = async (text: string, after?: CursorRecord): Promise<unknown> =>
-        client.produce(text, { after }).then(() => settled.push(text));
+        client.produce(text, after && { after }).then(() => settled.push(text));
       const appends = [append("A"), append("B", second), append("C"), append("D", third)];
       await client.flush();
       expect(settled).toEqual(["A", "B", "C", "D"]);
@@ -283,7 +283,7 @@ describe("an exclusive loop", () => {
   test("that is cut off gets no more records once its claim may have ended", async () => {
     const { cluster, orders } = await start(["a", "b", "c", "d"]);
     const client = cluster.client();
-    const cutOff = client.log("orders").consume(options);
+    const cutOff = client.log("orders").consume({ ...options, leaseMs: 30_000 });
     await cutOff.next();
     // It renews its claim several times.
     await cluster.advance(20_000);

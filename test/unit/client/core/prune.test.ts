@@ -150,7 +150,7 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     const worker = queue.work(fail, { onError: () => undefined });
     await expect.poll(async () => queue.status(), { timeout: 30_000 }).toMatchObject({ dead: 1 });
     await worker.close();
-    await expect(apply({ queues: { q: {} } }, prune)).rejects.toThrow("drop dead jobs");
+    await expect(apply({ queues: { q: {} } }, prune)).rejects.toThrow("delete dead jobs sooner");
     for (const q of [{ deadMs: "1d" }, {}])
       expect(await apply({ queues: { q } }, prune)).toHaveLength(1);
   });

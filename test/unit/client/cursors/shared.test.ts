@@ -214,11 +214,11 @@ test("a group waits for an exclusive consumer, and the next one waits for the gr
   expect([after.got.length, offsets(), (await cursor()).lag]).toEqual([10, range(0, 30), 0]);
 });
 
-test("a plain consumer can't move a shared cursor", async () => {
+test("a consumer without a claim can't move a shared cursor", async () => {
   const { cluster, produce, join, hang, cursor } = await groupWorld();
   hang(join());
   await cluster.advance(500);
-  const plain = join({ shared: false });
+  const plain = join({ shared: false, exclusive: false });
   await produce(10);
   await cluster.advance(500);
   expect([plain.refusals, (await cursor()).offset]).toEqual([["cursor-taken"], 0]);

@@ -216,10 +216,8 @@ test("a key keeps sharing if more guests have read than one commit can take", as
   expect(commits.mock.calls.length).toBeLessThanOrEqual(20);
 });
 
-test("an update that is lost within a transaction warns once, and updates in turn never do", async () => {
+test("an update that is lost within a transaction is refused, and updates in turn never are", async () => {
   const { client, counters, count } = await start();
-  const warn = vi.spyOn(console, "warn").mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
   await client.transaction(async (tx) => {
     await Promise.all([tx.last(counters, key), tx.read(counters, key)]);
     await count(tx);
@@ -228,10 +226,9 @@ test("an update that is lost within a transaction warns once, and updates in tur
     await count(tx);
     await count(tx);
   });
-  expect(warn).not.toHaveBeenCalled();
-  for (const _ of range(2))
-    await client.transaction(async (tx) => Promise.all([count(tx), count(tx)]));
-  expect(warn.mock.calls.map(String)).toEqual([expect.stringContaining("an update may be lost")]);
+  const lossy = client.transaction(async (tx) => Promise.all([count(tx), count(tx)]));
+  await expect(lossy).rejects.toThrow("update would be lost");
+  expect(await counters.endOffset()).toBe(4);
 });
 
 test.each(["writes", "only reads", "throws"])(

@@ -155,10 +155,9 @@ test("one holder at a time moves a cursor; others wait in line", async () => {
     code: "cursor-taken",
     fields: { holder: "one" },
   });
-  await expect(cursors.change({ ...billing, type: "put", offset: 1 })).rejects.toMatchObject({
-    code: "cursor-taken",
-  });
-  await cursors.change({ ...billing, type: "put", offset: 1, epoch: 1 });
+  const commit = { ...billing, type: "put", id: first.id, offset: 1 } as const;
+  await expect(cursors.change(commit)).rejects.toMatchObject({ code: "cursor-taken" });
+  await cursors.change({ ...commit, epoch: 1 });
   const order: string[] = [];
   const waiting = ["two", "three"].map(async (holder) => {
     const { epoch } = await claim(holder, 10 * claimMs);
@@ -499,15 +498,17 @@ test.each([undefined, 10_000, 90_000])(
     const lastsMs = given ?? claimMs;
     const { cursors, clock } = node;
     await cursors.change({ ...billing, type: "put", offset: 0 });
+    let renewLapsed: (() => Promise<unknown>) | undefined;
     for (const holder of ["one", "two"]) {
       const { epoch } = await cursors.change({ ...billing, type: "claim", holder });
+      if (renewLapsed) await expect(renewLapsed()).rejects.toMatchObject({ code: "cursor-taken" });
       const renew = async () => cursors.change({ ...billing, type: "claim", holder, epoch });
       for (let round = 0; round < 3; round += 1) {
         clock.advance(0.9 * lastsMs);
         expect(await renew()).toMatchObject({ holder, epoch });
       }
       clock.advance(1.1 * lastsMs);
-      await expect(renew()).rejects.toMatchObject({ code: "cursor-taken" });
+      renewLapsed = renew;
       await until(() =>
         net.replica("n1").state.cursors.rows()[0]?.holder === "" ? true : undefined,
       );

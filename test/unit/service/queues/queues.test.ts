@@ -281,7 +281,7 @@ describe("limits", () => {
     expect(dead + waiting).toBe(30);
     expect(queues().troubles()).toMatchObject([{ isStalled: true }]);
 
-    await run(queues().put({ ...named, name: "others", settings: {} }));
+    await run(queues().put({ ...named, name: "others", from: "earliest", settings: {} }));
     expect((await takeAll("b", { name: "others" })).jobs).not.toEqual([]);
     await change("drop", "dead");
     expect(await failAll()).toBeGreaterThan(0);

@@ -145,7 +145,7 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     for await (const after of source.consume({ cursor: "c", limit: 1 })) {
       await a.produce("a", { after });
       await expect(b.produce("b", { after })).rejects.toEqual(
-        refusedWith("cursor-moved", "produceAtomic"),
+        refusedWith("invalid-request", "produceAtomic"),
       );
     }
     const errors: unknown[] = [];
