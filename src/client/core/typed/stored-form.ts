@@ -38,9 +38,15 @@ export function storedFormOf({ data, value, parse, pause }: Appended): JsonValue
   if (whole?.text === value.text) return value;
   pause();
   // A null would delete the record's key.
-  if (whole?.text !== "null" && readsBack(whole)) return whole;
+  if (whole?.text !== "null" && readsBack(whole) && !mayHideData(output)) return whole;
   const fitted = unlessThrown(() => fittedInput(value, output, parse));
   return readsBack(fitted) ? fitted : (changeIn(value) ?? value);
+}
+
+/** An instance may have private fields, which neither its JSON nor a comparison shows. */
+function mayHideData(value: unknown): boolean {
+  if (!isObject(value) || typeof value["toJSON"] === "function") return false;
+  return !isPlain(value) || Object.values(value).some(mayHideData);
 }
 
 /** A schema may refuse its own output, and that may have no JSON. */

@@ -125,13 +125,21 @@ class Wrapper {
 
 const admin = z.object({ is_admin: z.boolean().nullable().default(false) });
 test.each<[string, StandardSchema<unknown, unknown>]>([
-  ["renames it", admin.transform((given) => ({ isAdmin: given.is_admin ?? false }))],
   ["looks only at its name", schemaOf((given) => ({ names: Object.keys(given) }))],
   ["hides it in a class", schemaOf((given) => new Wrapper(given))],
 ])("a field isn't dropped if the schema %s", async (_, schema) => {
   const { client } = await watched();
   for (const value of [false, null])
     expect(await storedBy(client, schema, { is_admin: value })).toEqual({ is_admin: value });
+});
+
+test("a reader gets a renamed field with the value that was appended", async () => {
+  const { client } = await watched();
+  const schema = admin.transform((given) => ({ isAdmin: given.is_admin }));
+  const log = client.log("jobs", { schema });
+  const values = [false, null, true];
+  for (const value of values) await log.produce({ is_admin: value });
+  expect((await all(log.consume())).map(({ data }) => data.isAdmin)).toEqual(values);
 });
 
 test("a schema that renames fields stores its input, without the fields that it ignores", async () => {
