@@ -50,7 +50,7 @@ test("a worker that misses one renewal keeps its claim", async () => {
   const standby = cluster.client().consume(options);
   const waiting = standby.next();
   cluster.partition([worker]);
-  await cluster.advance(12_000);
+  await cluster.advance(2800);
   cluster.heal();
   // Longer than a claim lasts without a renewal.
   await cluster.advance(35_000);

@@ -101,7 +101,9 @@ test.each([undefined, "k"])("a table that lags loads again (prefix: %s)", async 
     const log = cluster.client().log("prices", { create });
     await log.produceBatch(recordsOf(3, 3));
     const reader = cluster.client();
-    const table = await reader.log("prices", { json: true }).table({ keyPrefix });
+    const table = await reader
+      .log("prices", { json: true })
+      .table({ ...(keyPrefix && { keyPrefix }) });
     const heard: unknown[] = [];
     table.onChange((key, record) => heard.push([key, record?.data]));
     cluster.partition([reader]);

@@ -128,15 +128,17 @@ test.each([true, false])(
     const { cluster, log } = await start();
     await log.produceBatch(Array<string>(11).fill("x"));
     let counts: object | undefined;
+    // With this lease, no renewal is due meanwhile.
     for await (const record of cluster
       .client({ discovery })
       .log("jobs")
-      .consume({ cursor: "c", limit: 11 })) {
+      .consume({ cursor: "c", leaseMs: 30_000, limit: 11 })) {
       await record.commit();
       counts ??= watchCalls();
       await cluster.advance(300);
     }
-    expect(counts).toEqual({ changeCursor: 10 });
+    // The last call releases the claim.
+    expect(counts).toEqual({ changeCursor: 11 });
   },
 );
 

@@ -53,7 +53,7 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     expect((await all(log.consume())).map((one) => one.text())).toEqual(["7", '{"inner":[8]}']);
   });
 
-  test("warns once of each undefined that turns off a check or a filter", async () => {
+  test("refuses each undefined that would turn off a check or a filter", async () => {
     const { client, name, log, warned } = open("undefined");
     const stream = log.stream("k");
     await stream.append("a");
@@ -63,19 +63,21 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     await (await log.table()).close();
     expect(warned).toEqual([]);
     const terms = ["expectedOffset", "ifUnchanged", "idempotencyKey", "after"];
-    const filters = ["key", "contains", "to", "limit", "cursor", "exclusive"];
-    for (const value of ["first", "again"]) {
-      await stream.append(value, { lastOffset: undefined });
-      for (const option of terms) await log.produce(value, { [option]: undefined });
-      for (const option of filters) await all(log.consume({ [option]: undefined }));
-      await (await log.table({ keyPrefix: undefined })).close();
-      await all(log.queue("q", { create: true }).dead({ offsets: undefined }));
-      await client.logs({ prefix: undefined });
-      client.log(name, { schema: undefined as never });
-    }
-    const others = ["keyPrefix", "offsets", "prefix", "schema"];
-    expect(warned).toEqual(["lastOffset", ...terms, ...filters, ...others]);
-    expect(await log.endOffset()).toBe(13);
+    const refuses = async (option: string, call: (options: object) => unknown): Promise<void> => {
+      const tried = (async () => call({ [option]: undefined }))();
+      await expect(tried).rejects.toThrow(`Option ${option} is undefined`);
+    };
+    await refuses("lastOffset", async (given) => stream.append("x", given));
+    for (const option of terms) await refuses(option, async (given) => log.produce("x", given));
+    for (const option of ["key", "contains", "to", "cursor"])
+      await refuses(option, async (given) => all(log.consume(given)));
+    await refuses("keyPrefix", async (given) => log.table(given));
+    await refuses("offsets", async (given) => all(log.queue("q", { create: true }).dead(given)));
+    await refuses("prefix", async (given) => client.logs(given));
+    await refuses("schema", (given) => client.log(name, given));
+    for (const option of ["limit", "exclusive"])
+      expect(await all(log.consume({ [option]: undefined }))).toHaveLength(3);
+    expect(warned).toEqual([]);
   });
 
   test("goes on after an invalid value with onInvalid, within the loop's range", async () => {
@@ -166,17 +168,18 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     expect([first.heard.length, heard.length]).toEqual([0, 2]);
   });
 
-  test("warns of a queue that repeats another one's jobs, or ignores its options", async () => {
+  test("refuses a queue that would repeat another one's jobs, and warns of ignored options", async () => {
     const { log, name, heard } = open("renamed");
     await log.produce("a");
     const old = log.queue("old");
     old.work(() => undefined);
     await old.job(0, { waitMs: 20_000 });
     await log.queue("meant", { create: true, from: "earliest" }).status();
-    await log.queue("new", { create: true }).status();
-    await expect.poll(() => heard[0], patiently).toMatch(/"new".*"old".*from: "latest"/);
+    await expect(log.queue("new", { create: true }).status()).rejects.toThrow(
+      /"new".*from "latest"/,
+    );
     for (const data of "bc") await log.queue("old", { attempts: 77 }).add(data);
-    expect(heard.slice(1)).toEqual([expect.stringMatching(`${name}.*not 77.*set`)]);
+    expect(heard).toEqual([expect.stringMatching(`${name}.*not 77.*set`)]);
   });
 
   test("creates a log with any first call", async () => {

@@ -59,7 +59,8 @@ async function startReaders(kind: (typeof kinds)[number]) {
       key: "new",
       onProgress,
     }),
-    "a loop with a cursor": follow("grown", { cursor: `follows-${kind}` }),
+    // A consumer with a claim may hear first that the restore has ended it.
+    "a loop with a cursor": follow("grown", { cursor: `follows-${kind}`, exclusive: false }),
   };
   const kept = {
     "a loop": follow("kept"),
@@ -68,7 +69,7 @@ async function startReaders(kind: (typeof kinds)[number]) {
   };
   const results = client.log("shorter");
   const result = watch(client.log("jobs").queue("q", { results }).result(1, { waitMs: 60_000 }));
-  const slow = grown.consume({ cursor: `slow-${kind}` });
+  const slow = grown.consume({ cursor: `slow-${kind}`, exclusive: false });
   for (let nth = 0; nth < 2; nth += 1) await slow.next();
   const { value: held } = await slow.next();
   const decided: number[][] = [];

@@ -78,15 +78,16 @@ test("a value is stored after a refused append, and warned of after one that suc
   expect(warnings).toEqual([expect.stringContaining("already finished the job")]);
 });
 
-test("a worker without the option warns only if its client expects results", async () => {
-  const { log, queue, warnings } = await withResults();
+test("a worker without the option stores results only if its client expects them", async () => {
+  const { log, queue, results, warnings } = await withResults();
   await queue.add("x");
   for (const name of ["q", "other"]) {
     const each = log.queue(name, { from: "earliest" });
     each.work(() => "sent");
     await each.job(0, wait);
   }
-  expect(warnings).toEqual([expect.stringContaining('"q" drops')]);
+  expect((await queue.result(0, wait)).record?.text()).toBe("sent");
+  expect([await results.endOffset(), warnings]).toEqual([1, []]);
 });
 
 test("a log without keys is refused before any job runs or is awaited", async () => {

@@ -80,7 +80,7 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
       await expect(tx.last(numbers, key)).rejects.toEqual(unfit);
       await expect(tx.read(numbers, key)).rejects.toEqual(unfit);
     });
-    expect(await textsOf(a)).toEqual(['{"at":"1970-01-01T00:00:00.005Z"}']);
+    expect(await textsOf(a)).toEqual(['{"tags":[],"at":"1970-01-01T00:00:00.005Z"}']);
   });
 
   test("a typed read skips its copy of an erasure's tombstone", async () => {
