@@ -150,6 +150,8 @@ function begin(scene: Scene, program: Program, { name, places, hot, countRun }: 
       if (kind === "write") run.writes.push(value);
       // Further writes may overtake this read.
       if (random.chance(hot ? 0.1 : 0.4)) later.push(read(random.pick(writes)));
+      // Nothing awaits this read if a write is refused as a lost update.
+      later.at(-1)?.catch(() => undefined);
     }
     await Promise.all(later);
     // The values of a function that throws aren't expected, so they would count as strangers.

@@ -400,7 +400,7 @@ class Office {
     // The worker of a deleted queue may serve a new one of that name, and hold up its busy key.
     for (const [queue, { worker }] of this.#finishers) if (!live.includes(queue)) worker.goOn();
     const busy = live.filter((queue) => queue.unfinished().length > 0);
-    for (const queue of busy) this.#finish(program, queue, this.#asStored(program, queue));
+    for (const queue of busy) this.#finish(program, queue);
     if (busy.length > 0) {
       await Promise.all(live.map(async (queue) => this.#clear(program, queue, placeOf(queue))));
       return false;
@@ -422,7 +422,7 @@ class Office {
   }
 
   /** On a bad day, a job of the busy key runs until the jobs of all other keys are done. */
-  #finish(program: Program, queue: TrueQueue, place: QueueRef): void {
+  #finish(program: Program, queue: TrueQueue): void {
     const known = this.#finishers.get(queue);
     // A worker ends at once if its program only knew an earlier log of this name.
     if (known?.worker.hasFailed === false) {
@@ -432,7 +432,9 @@ class Office {
       return;
     }
     const isSlow = this.#scene.world.plan.badDay && queue.settings.at(-1)?.order === "key";
-    const worker = this.#start(program, place, true, isSlow ? busyKey : undefined);
+    // A worker takes over its client's option `results`, which may name a log that is gone.
+    const own = this.#plan.hasJobOptions === true ? program.spawn() : program;
+    const worker = this.#start(own, this.#asStored(own, queue), true, isSlow ? busyKey : undefined);
     this.#finishers.set(queue, { worker, progress: new Progress(this.#scene, this.#runs, queue) });
   }
 
