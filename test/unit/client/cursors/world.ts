@@ -132,7 +132,8 @@ export class CursorWorld {
 
   /** A worker that claims the cursor and follows the log. */
   worker(kind: ClientKind, signal?: AbortSignal, exclusive = true): Worker {
-    const options = { cursor: name, exclusive, follow: true, signal };
+    const claim = exclusive ? { leaseMs: claimMs } : { exclusive };
+    const options = { cursor: name, ...claim, follow: true, signal };
     const way = { isCut: false };
     const client = kind === "gRPC" ? this.#grpcClient(way) : this.#httpClient(way);
     return new Worker(way, client.consume(options));
@@ -269,6 +270,10 @@ export class CursorWorld {
         this.#call(way, "write", limits, async (signal) => this.#change(request, signal)),
       read: async ({ offset }) => {
         const endOffset = this.#web.log.length;
+        if (offset < endOffset) {
+          const value = Buffer.from(this.#web.log[offset] ?? "");
+          return { offset, timestampMs: 1, value, headers: {}, isJson: false };
+        }
         const detail = `There is no record at ${String(offset)}.`;
         throw new ProglogError("offset-out-of-range", detail, { fields: { endOffset } });
       },
