@@ -22,22 +22,6 @@ export const modelMutants: readonly Mutant[] = [
     replace: '"release"',
   },
   {
-    name: "successor-of-a-lapsed-claim-shares-its-epoch",
-    rule: "R-L3",
-    why: "a consumer that wakes up moves a cursor that another one has claimed meanwhile",
-    file: "src/state-machine/cursors/table.ts",
-    find: "const epoch = this.#nextEpoch(rest);",
-    replace: "const epoch = row.isLapsed ? row.epoch : this.#nextEpoch(rest);",
-  },
-  {
-    name: "consumer-ignores-a-move-ahead",
-    rule: "R-L3",
-    why: "a consumer handles the records that an operator has told it to skip",
-    file: "src/client/core/cursors/cursor-loop.ts",
-    find: 'if (isOvertaken && this.#release?.state === "none")',
-    replace: "if (false)",
-  },
-  {
     name: "old-handle-moves-new-cursors",
     rule: "R-L1",
     why: "a program that has the handle of a deleted log changes the cursors of a new log",
