@@ -14,6 +14,14 @@ export const modelMutants: readonly Mutant[] = [
     replace: "return epoch + 1;",
   },
   {
+    name: "silent-consumer-loses-its-claim",
+    rule: "R-L3",
+    why: "a consumer that blocks for longer than its lease fails, although it has no rival",
+    file: "src/service/cursors/leases.ts",
+    find: 'canLapse ? "lapse" : "release"',
+    replace: '"release"',
+  },
+  {
     name: "old-handle-moves-new-cursors",
     rule: "R-L1",
     why: "a program that has the handle of a deleted log changes the cursors of a new log",

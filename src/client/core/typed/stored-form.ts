@@ -33,7 +33,7 @@ export function storedFormOf({ data, output, parse, pause }: Appended): JsonValu
   const readsBack = (form: unknown): boolean =>
     unlessThrown(() => differenceOf(parse(asRead(form)), output) === undefined) === true;
   // A null would delete the record's key.
-  if (output !== null && readsBack(output)) return stored(output);
+  if (output !== null && !mayHideData(output) && readsBack(output)) return stored(output);
   const fitted = unlessThrown(() => fittedInput(data, output, parse));
   if (fitted !== undefined && readsBack(fitted)) return stored(fitted);
   const again = parse(asRead(data));
@@ -67,6 +67,15 @@ export function asRead(value: unknown): unknown {
 
 function isOmitted(part: unknown): boolean {
   return part === undefined || typeof part === "function" || typeof part === "symbol";
+}
+
+/** A private field or a closure can hold data that neither JSON nor a comparison shows. */
+function mayHideData(value: unknown): boolean {
+  if (!isObject(value)) return typeof value === "function";
+  if (Array.isArray(value)) return value.some(mayHideData);
+  if (!isPlain(value)) return !(value instanceof Date);
+  for (const name in value) if (mayHideData(value[name])) return true;
+  return false;
 }
 
 /** A schema may throw for its own output, and that may have no JSON. */
@@ -122,11 +131,13 @@ function* loneFieldsIn(input: unknown, output: unknown): Generator<LoneField, vo
   const [inputs, outputs] = [Object.keys(input), Object.keys(output)];
   if (Array.isArray(input) && inputs.length !== outputs.length) return;
   const isSubset = outputs.every((name) => differenceOf(input[name], output[name]) === undefined);
+  const addedNames = outputs.filter((name) => !Object.hasOwn(input, name));
+  const mayHoldInput = addedNames.some((name) => mayHideData(output[name]));
   for (const name of inputs) {
     if (Object.hasOwn(output, name)) yield* loneFieldsIn(input[name], output[name]);
-    else yield { parent: input, name, isDropped: isSubset };
+    else if (!mayHoldInput) yield { parent: input, name, isDropped: isSubset };
   }
-  for (const name of outputs.filter((one) => !Object.hasOwn(input, one))) {
+  for (const name of addedNames) {
     const added = unlessThrown(() => asRead(output[name]));
     if (added !== undefined) yield { parent: input, name, added };
   }

@@ -40,6 +40,18 @@ test("json() keeps dates, toJSON, undefined fields and instances of classes", ()
 const id = z.string().default(() => crypto.randomUUID());
 const price = z.string().transform(Number);
 
+class Secret {
+  readonly #value: unknown;
+
+  constructor(value: unknown) {
+    this.#value = value;
+  }
+
+  toJSON(): string {
+    return this.#value === undefined ? "" : "hidden";
+  }
+}
+
 async function stored(schema: z.ZodType, data: unknown): Promise<unknown> {
   const { client, warnings } = await simulated();
   const log = client.log("typed", { create: true, schema });
@@ -76,6 +88,13 @@ test.for<[string, z.ZodType, unknown, unknown]>([
     z.strictObject({ id, n: z.number() }).transform((one) => ({ id: one.id, twice: one.n * 2 })),
     { n: 2 },
     { n: 2, id: anId },
+  ],
+  ["whole, if the output hides it", z.string().transform((a) => new Secret(a)), "x", "x"],
+  [
+    "whole, if a field hides it",
+    z.unknown().transform((a) => ({ b: new Secret(a) })),
+    { a: 1 },
+    { a: 1 },
   ],
   ["as a list, if the output is a Set", z.array(price).transform((a) => new Set(a)), ["1"], ["1"]],
   ["as it is, if the output is null", z.unknown().transform(() => null), "x", "x"],

@@ -130,6 +130,15 @@ test("waiting and active jobs are listed, looked up and cancelled", async () => 
   await worker.close();
 });
 
+test("a new queue is refused if it would repeat the jobs of another one", async () => {
+  const queue = cluster.client().queue("q");
+  queue.work(() => undefined);
+  await queue.job((await queue.add("a")).offset, { waitMs: 1000 });
+  expect((await run("queues set renamed")).complaints.join()).toContain('from "latest"');
+  expect((await cluster.client().queues()).map(({ name }) => name)).toEqual(["q"]);
+  expect((await run("queues set meant --from earliest")).complaints).toEqual([]);
+});
+
 test("a job shows its attempts and its result, which can't control the terminal", async () => {
   for (const log of ["events", "results"]) await run(`logs create ${log} --keys`);
   expect((await run("queues history q 0")).complaints.join()).toContain("--events LOG");
