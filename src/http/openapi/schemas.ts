@@ -89,11 +89,6 @@ const receiptProperties = {
   offset: { ...integer, description: "The offset of the first record" },
   count: { ...integer, description: "How many records the batch has" },
   timestamp,
-  warning: {
-    type: "string",
-    description:
-      "The body looks like an Append, but was stored as text because of its content type",
-  },
 } as const;
 
 export const schemas = {

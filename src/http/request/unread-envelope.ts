@@ -1,21 +1,19 @@
 /**
- * Recognizes an Append that was posted without its content type, as `curl -d` and `fetch` do by
- * default. Such a body is stored as text, so the answer warns about it.
+ * Refuses an Append that was posted without its content type, as `curl -d` and `fetch` do by
+ * default. Such a body would be stored as text, and its key and conditions would be ignored.
  *
- * This check never changes what is stored, and scans only the bodies that look like an Append.
+ * This check scans only the bodies that look like an Append.
  */
+import { ProglogError } from "../../common/errors.js";
 import { withoutByteOrderMark } from "../../common/text/byte-order-mark.js";
 import type { Steps } from "../../common/work-budget.js";
+import { fieldNames } from "./append-body.js";
 import { scanJson } from "./json-scan.js";
 
-const envelopeWarning =
-  "The body was stored as text, and its other fields were ignored. To append its message, send " +
-  "the header Content-Type: application/json.";
 /** No type, or one that programs send if their user doesn't name one. */
 const defaultType =
   /^\s*(?:application\/x-www-form-urlencoded|multipart\/form-data|text\/plain)?\s*(?:;|$)/i;
 const openBrace = 0x7b;
-const messageNames: readonly string[] = ['"message"', '"messages"'];
 
 /** A quick test, which nearly all raw bodies fail. */
 export function mayBeEnvelope(bytes: Buffer, contentType = ""): boolean {
@@ -24,14 +22,27 @@ export function mayBeEnvelope(bytes: Buffer, contentType = ""): boolean {
   return first === openBrace && bytes.includes('"message');
 }
 
-/** The warning, if the body is a JSON object with the field `message` or `messages`. */
-export function* warningFor(bytes: Buffer): Steps<string | undefined> {
-  const found = { hasMessage: false };
+/**
+ * Refuses a JSON object with the field `message` or `messages`. A sender that puts options into the
+ * query probably means a raw body, so its object must also have only the fields of an Append.
+ *
+ * @throws ProglogError `unsupported-media-type`
+ */
+export function* refuseEnvelope(bytes: Buffer, query: string): Steps<void> {
+  const found = { hasMessage: false, hasOther: false };
   const json = yield* scanJson(withoutByteOrderMark(bytes), {
     name(depth, text, start, end) {
-      found.hasMessage ||= depth === 1 && messageNames.includes(text.toString("utf8", start, end));
+      if (depth !== 1) return;
+      const name = text.toString("utf8", start + 1, end - 1);
+      found.hasMessage ||= name === "message" || name === "messages";
+      found.hasOther ||= !fieldNames.has(name);
     },
     value: () => undefined,
   });
-  return Buffer.isBuffer(json) && found.hasMessage ? envelopeWarning : undefined;
+  if (!Buffer.isBuffer(json) || !found.hasMessage || (found.hasOther && query !== "")) return;
+  throw new ProglogError(
+    "unsupported-media-type",
+    "The body looks like a JSON append, but its content type isn't JSON. Send the header " +
+      "Content-Type: application/json, or add ?body=raw to store the body as it is.",
+  );
 }

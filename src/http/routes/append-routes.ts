@@ -5,6 +5,7 @@
  * its body has arrived, so that slow senders don't occupy slots.
  */
 import { finish } from "../../common/work-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 import type { Exchange } from "../exchange.js";
 import { isJsonType, parseJsonAppend, parseRawAppend } from "../request/append-body.js";
 import type { ParsedAppend } from "../request/append-body.js";
@@ -15,7 +16,7 @@ import { invalid } from "../request/json-body.js";
 import { isFromProxy } from "../request/proxy.js";
 import { refuseQuery } from "../request/query.js";
 import { refuseOtherOrigin } from "../request/same-origin.js";
-import { mayBeEnvelope, warningFor } from "../request/unread-envelope.js";
+import { mayBeEnvelope, refuseEnvelope } from "../request/unread-envelope.js";
 import { appendDescription } from "./append-description.js";
 import {
   answerAppend,
@@ -71,14 +72,12 @@ async function serveAppend(
   if (exchange.isIngest) return serveIngest(exchange, slots);
   const parsed = await parseAppend(exchange);
   await prepare(exchange, parsed);
-  const { request, suspectBody } = parsed;
+  const { request } = parsed;
   const release = slots.take(request);
   try {
     // Ingest requests that arrived earlier on the same connection must stay ahead.
     exchange.host.lentAppends.flush();
-    const answer = await produce(exchange, request, relay);
-    const warning = suspectBody && (await exchange.host.appendLane.run(warningFor(suspectBody)));
-    answerAppend(exchange, parsed, answer, { warning });
+    answerAppend(exchange, parsed, await produce(exchange, request, relay));
   } catch (error) {
     throw withAdvice(error, request.producer !== undefined);
   } finally {
@@ -94,24 +93,22 @@ async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
   if (isJson) refuseQuery(exchange.query);
   const body = new Body(exchange, isJson ? options.bodyBytesMax : options.recordBytesMax);
   await body.receive();
-  const parseNow = (): ParsedAppend => {
-    if (isJson) return finish(parseJsonAppend(body.bytes, key, options));
+  function* parse(): Steps<ParsedAppend> {
+    if (isJson) return yield* parseJsonAppend(body.bytes, key, options);
     if (contentType === undefined && body.bytes.length === 0) {
       throw invalid(
         "There is nothing to append, because the request has no body and no Content-Type.",
       );
     }
     const { query } = exchange;
-    const parsed = parseRawAppend(body.bytes, { query, idempotencyKey: key }, options);
-    const isSuspect = query === "" && mayBeEnvelope(body.bytes, contentType);
-    return isSuspect ? { ...parsed, suspectBody: body.bytes } : parsed;
-  };
+    if (mayBeEnvelope(body.bytes, contentType)) yield* refuseEnvelope(body.bytes, query);
+    return parseRawAppend(body.bytes, { query, idempotencyKey: key }, options);
+  }
   try {
-    const isQuick = !body.isGzip && (!isJson || body.bytes.length <= smallBodyBytes);
-    if (isQuick && !isParsing(exchange)) return parseNow();
-    return await parseInOrder(exchange, body, () =>
-      isJson ? appendLane.run(parseJsonAppend(body.bytes, key, options)) : parseNow(),
-    );
+    const isLong =
+      body.bytes.length > smallBodyBytes && (isJson || mayBeEnvelope(body.bytes, contentType));
+    if (!body.isGzip && !isLong && !isParsing(exchange)) return finish(parse());
+    return await parseInOrder(exchange, body, async () => appendLane.run(parse()));
   } finally {
     body.release();
   }

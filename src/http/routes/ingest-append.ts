@@ -37,7 +37,8 @@ export async function serveIngest(exchange: Exchange, slots: AppendSlots): Promi
         const send = (one: AppendRequest) => produce(exchange, one, true, log);
         // A group has only one span, so a traced append doesn't share one.
         const isAlone = span !== undefined;
-        return lentAppends.send(borrower, { request, logId, timeoutMs, isAlone, produce: send });
+        const attempt = { request, logId, timeoutMs, isAlone, produce: send };
+        return lentAppends.send(borrower, { ...attempt, outcome: (one) => log.outcome(one) });
       }
       lentAppends.flush();
       const send = (one: AppendRequest) => produce(exchange, { ...one, timeoutMs }, true);
@@ -45,7 +46,7 @@ export async function serveIngest(exchange: Exchange, slots: AppendSlots): Promi
         send(await withStoredHeaders(exchange, ingest, error)),
       );
     });
-    if (answer !== undefined) answerAppend(exchange, parsed, answer, { status: ingest.status });
+    if (answer !== undefined) answerAppend(exchange, parsed, answer, ingest.status);
     else if (ingest.status === undefined) exchange.send(204, {}, "");
     else exchange.sendJson(ingest.status, '{"count":0}');
   } catch (error) {

@@ -10,25 +10,31 @@
  * Invariants:
  * - A group that may be in the log keeps its records and its sequence. Each of its members has been
  *   told that the outcome is unknown.
- * - A group whose first try wasn't applied is never sent again. Its members join new groups.
+ * - A group that is known not to be in the log is never sent again. Its members join new groups.
  * - An append that can share a group always has a producer, whatever other requests do.
  * - While producers are free, a log's appends are first sent in the order of their arrival.
  * - No answer or error reveals the producer, because the sender's own retry gets another one.
  */
 import { mustSendAlone, perMessageMax } from "../../common/api/append-batching.js";
+import type { AppendOutcome } from "../../common/api/log-description.js";
 import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { countRecords } from "../../common/record.js";
 import { isCommitted, waitsForReplication } from "../../service/api.js";
 import type { AppendAnswer, AppendRequest, LogsService } from "../../service/api.js";
+import type { ProducerSequence } from "../../service/records/producer.js";
 import { laneKeyOf, ProducerPool } from "./producer-pool.js";
 import type { LaneName, Loan } from "./producer-pool.js";
 
 /** A late try still gets this long, because a shorter one would only make the outcome unknown. */
 export const tryMsMin = 500;
-/** Errors that one append can cause for its whole group. */
-const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
+
+/** True for the errors that one append can cause for its whole group. */
+function isOwnFault(error: unknown): boolean {
+  const code = error instanceof ProglogError ? error.code : undefined;
+  return code === "record-too-large" || code === "invalid-request";
+}
 
 /** One try of a request. */
 export interface Attempt {
@@ -39,6 +45,8 @@ export interface Attempt {
   readonly isAlone: boolean;
   /** Sends an append to the log with the id `logId`. */
   readonly produce: (request: AppendRequest) => Promise<AppendAnswer>;
+  /** Has the leader decide whether an append is in that log. */
+  readonly outcome: (producer: ProducerSequence) => Promise<AppendOutcome>;
 }
 
 /** What is kept between the tries of a request. The request must end with `LentAppends.leave`. */
@@ -99,8 +107,7 @@ export class LentAppends {
       const group = borrower.member?.group;
       if (group?.mayBeApplied === true) throw error;
       this.leave(borrower);
-      const mayBeOthers = error instanceof ProglogError && ownFaults.has(error.code);
-      if (!mayBeOthers || group?.isShared !== true) throw error;
+      if (!isOwnFault(error) || group?.isShared !== true) throw error;
       return this.send(borrower, { ...attempt, isAlone: true });
     }
   }
@@ -245,7 +252,7 @@ class Group {
   }
 
   async #try(): Promise<AppendAnswer> {
-    const { request, produce } = this.#attempt;
+    const { request, produce, outcome } = this.#attempt;
     let deadlineMs = Infinity;
     for (const member of this.#members.keys()) deadlineMs = Math.min(deadlineMs, member.deadlineMs);
     const leftMs = Math.max(tryMsMin, Math.ceil(deadlineMs - this.#clock.now()));
@@ -254,12 +261,17 @@ class Group {
     // none, because it can't be a repeat, and an outdated position could get it refused.
     const lent = this.#loan?.producer;
     const producer = lent && this.mayBeApplied ? { ...lent, since: this.#since } : lent;
-    return produce({
-      ...request,
-      records: this.#records,
-      timeoutMs,
-      ...(producer && { producer }),
-    });
+    try {
+      const own = { records: this.#records, timeoutMs, ...(producer && { producer }) };
+      return await produce({ ...request, ...own });
+    } catch (error) {
+      if (!this.mayBeApplied || producer === undefined || !isOwnFault(error)) throw error;
+      // No repeat can succeed, but an earlier leader with other limits may have stored the group.
+      const decided = await outcome(producer);
+      if (decided.type === "applied") return decided;
+      this.mayBeApplied = decided.type === "unknown";
+      throw error;
+    }
   }
 
   /** A member's part of the answer. It's never a duplicate, because the sender has asked once. */

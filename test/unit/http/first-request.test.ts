@@ -1,7 +1,7 @@
 /** What the server tells somebody who types a request for the first time. */
 import { expect, test } from "vitest";
 
-import { call, jsonOf, startGateway } from "./harness.js";
+import { call, expectProblem, jsonOf, startGateway } from "./harness.js";
 
 const form = "application/x-www-form-urlencoded";
 const envelope = '{"message": "hello", "w": 3}';
@@ -11,7 +11,9 @@ test.each<[boolean, string | undefined, string, string?]>([
   [true, undefined, envelope],
   [true, "Text/Plain;charset=UTF-8", '\ufeff\n {"key": "k", "messages": [1]}'],
   [true, form, `{"message": "${"a".repeat(200_000)}"}`],
-  [false, form, envelope, "?key=k"],
+  [true, form, envelope, "?key=k"],
+  [true, form, '{"message": "hello", "kye": "k"}'],
+  [false, form, '{"message": "hello", "level": "info"}', "?key=k"],
   [false, form, envelope, "?body=raw"],
   [false, "application/octet-stream", envelope],
   [false, form, "message=hello"],
@@ -19,17 +21,18 @@ test.each<[boolean, string | undefined, string, string?]>([
   [false, form, '{"data": {"message": "hello"}, "messageId": "message"}'],
   [false, form, `[${envelope}]`],
 ])(
-  "a raw body is stored as it is (%#), with a warning: %s",
-  async (isWarned, type, text, query = "") => {
+  "a raw body is stored as it is (%#), unless it's an append: %s",
+  async (isAppend, type, text, query = "") => {
     const gateway = await startGateway();
     const body = Buffer.from(text);
     const headers = type === undefined ? {} : { "content-type": type };
     const answer = await call(gateway, `/Data${query}`, { method: "POST", headers, body });
-    expect(answer.status).toBe(201);
-    expect((await jsonOf(answer))["warning"]).toEqual(
-      isWarned ? expect.stringMatching(/as text.*ignored.*application\/json/) : undefined,
-    );
-    expect(gateway.node.records.map(({ value }) => value.toString())).toEqual([text]);
+    if (isAppend) {
+      const { detail } = await expectProblem(answer, 415, "unsupported-media-type");
+      expect(detail).toMatch(/application\/json.*body=raw/);
+    } else expect(answer.status).toBe(201);
+    const stored = gateway.node.records.map(({ value }) => value.toString());
+    expect(stored).toEqual(isAppend ? [] : [text]);
   },
 );
 

@@ -49,7 +49,8 @@ function start() {
     const borrower: Borrower = {};
     const records = encodeRecords(values.split(" ").map((one) => ({ value: Buffer.from(one) })));
     const request = { records, ...terms };
-    const attempt = { request, logId: 0, timeoutMs: 8000, isAlone: false, produce, ...more };
+    const calls = { produce, outcome: async () => Promise.resolve({ type: "never" } as const) };
+    const attempt = { request, logId: 0, timeoutMs: 8000, isAlone: false, ...calls, ...more };
     return {
       send: () => appends.send(borrower, attempt).catch((error: unknown) => error as ProglogError),
       leave: () => appends.leave(borrower),
@@ -114,6 +115,34 @@ test("a record that the leader refuses doesn't fail the others of its group", as
   expect(await Promise.all(answers)).toMatchObject([large, { offset: 0 }]);
   expect(stored).toEqual(["small"]);
 });
+
+test.each([
+  [{ type: "never" }, ["small"], { offset: 0 }],
+  [{ type: "applied", offset: 7, count: 2, timestampMs: 0 }, [], { offset: 8, count: 1 }],
+  [{ type: "unknown" }, [], { code: "record-too-large" }],
+] as const)(
+  "if a group's repeat is refused, its outcome decides: %j",
+  async (found, all, answer) => {
+    const { sent, stored, sender, next, commit, turn } = start();
+    const large = new ProglogError("record-too-large", "It's too large.");
+    const outcome = async () => Promise.resolve(found);
+    const senders = ["large", "small"].map((value) => sender(value, {}, { outcome }));
+    let answers: Promise<unknown>[] = [];
+    for (const error of [lost, large]) {
+      answers = senders.map(({ send }) => send());
+      await turn();
+      next().reject(error);
+      await turn();
+    }
+    expect(sent).toHaveLength(2 * all.length);
+    if (sent.length > 0) {
+      next().reject(large);
+      commit();
+    }
+    expect(await answers[1]).toMatchObject(answer);
+    expect(stored).toEqual(all);
+  },
+);
 
 test("a forgotten producer leaves the outcome unknown, and isn't revealed", async () => {
   const { sender, next, turn } = start();
