@@ -45,6 +45,11 @@ export function* splitBody(bytes: Buffer, format: BodyFormat): Steps<RecordConte
     const detail = "MessagePack can't be split into records. Set the sender's format to JSON.";
     throw new ProglogError("unsupported-media-type", detail);
   }
+  if (/^\s*multipart\//i.test(contentType)) {
+    const detail =
+      "A form can't be split into records. With curl, use --data-binary @FILE, not -F.";
+    throw new ProglogError("unsupported-media-type", detail);
+  }
   if (gzipStart.equals(bytes.subarray(0, gzipStart.length)))
     throw invalid("The body is compressed. Send it with Content-Encoding: gzip.");
   if (isUtf16(bytes)) throw invalid("The body is UTF-16. Save or send it as UTF-8.");
@@ -77,9 +82,29 @@ function* splitLines(bytes: Buffer, recordBytesMax: number): Steps<RecordContent
     const mayBeJson =
       (first === openBrace || first === openBracket) && (isAllText || isUtf8(value));
     const json = mayBeJson && (isShortJson(value) ?? Buffer.isBuffer(yield* scanJson(value)));
+    if (mayBeJson && !json && contents.length === 0) yield* refuseMangledJson(bytes, value);
     add(contents, { value, json });
   }
   return contents;
+}
+
+/**
+ * Refuses a body that consists of JSON values, but doesn't have one on each line. Any other line
+ * that isn't JSON is stored as text, so that one bad event doesn't cost a shipper its whole batch.
+ */
+function* refuseMangledJson(bytes: Buffer, firstLine: Buffer): Steps<void> {
+  const isOneLine = !bytes.includes(lineFeed);
+  const fault = yield* scanJson(firstLine);
+  if (Buffer.isBuffer(fault) || fault.kind !== (isOneLine ? "syntax" : "end")) return;
+  yield bytes.length / 512;
+  const text = withoutByteOrderMark(bytes).toString("latin1");
+  const list = `[${text.replaceAll(/([\]}])(?=\s*[[{])/g, "$1,")}]`;
+  if (!Buffer.isBuffer(yield* scanJson(Buffer.from(list, "latin1")))) return;
+  throw invalid(
+    isOneLine
+      ? "The body has several JSON values, but no line feeds. With curl, use --data-binary, not -d."
+      : "The body is JSON that spans several lines. Use body=array, or put each value on one line.",
+  );
 }
 
 /** Elements are stored like those of `messages`. */

@@ -128,3 +128,24 @@ test.each([
   const format = { mode, contentType: "application/json", recordBytesMax };
   expect([...splitBody(Buffer.from(body), format)].length).toBeGreaterThan(20);
 });
+
+test.each([
+  ['{"n":1}{"n":2}', "--data-binary"],
+  ['{"n":1} {"n":2}\r{"n":3}', "--data-binary"],
+  ['{\n  "n": 1\n}\n', "body=array"],
+  ['\ufeff[\r\n  {"n": "é"},\r\n  {"n": 2}\r\n]', "body=array"],
+  ['{\n  "n": 1\n}\n{\n  "n": 2\n}\n', "body=array"],
+])("lines refuses the mangled JSON %j", (body, remedy) => {
+  expect(() => split("lines", body)).toThrow(remedy);
+});
+
+test.each(['{"cut":\n{"n":2}\n{"n"', '{"n":1}{"n":2}\n{"n":3}', "[INFO] a\n[WARN] b", "[1] [x]"])(
+  "lines keeps the bad lines of %j as text",
+  (body) => {
+    expect(split("lines", body).map(({ value }) => String(value))).toEqual(body.split("\n"));
+  },
+);
+
+test.each(["lines", "array"] as const)("%s refuses a form", (mode) => {
+  expect(() => split(mode, "--a\r\n", "multipart/form-data; boundary=a")).toThrow("not -F");
+});
