@@ -25,6 +25,8 @@ const triesMax = 20;
 export interface StreamStart {
   readonly log: LogService;
   readonly from: RangeStart;
+  /** The offset at which the stream ends, unless it has no end, or that is a future time. */
+  readonly end?: number | undefined;
   /** Like `log.stream`, but shares the end of the log with other readers. */
   readonly stream: (request: StreamRequest) => AsyncGenerator<Delivery, void, undefined>;
 }

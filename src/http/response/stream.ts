@@ -91,7 +91,10 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   try {
     const pending = batches.next();
     await firstBatch(exchange, pending, plan.request.follow);
-    if (!exchange.signal.aborted) await run(exchange, plan, { batches, pending, signal });
+    // Only this status keeps an event source from reconnecting (HTML §9.2.3).
+    if (type === "text/event-stream" && start !== undefined && (await isOver(start, pending)))
+      exchange.send(204, { "Cache-Control": "no-store", Vary: "Accept" }, "");
+    else if (!exchange.signal.aborted) await run(exchange, plan, { batches, pending, signal });
   } catch (error) {
     const mayComeBack = plan.isEventSource && isClosing();
     if (!mayComeBack || exchange.response.headersSent) throw error;
@@ -104,6 +107,13 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
     stop.abort(clientGone);
     await batches.return().catch(() => undefined);
   }
+}
+
+/** True if the log has reached the end of the range, and the range has nothing left to send. */
+async function isOver({ log, from, end }: StreamStart, pending: StreamSource["pending"]) {
+  if (end === undefined) return false;
+  if (from.kind === "offset" && from.offset >= end) return true;
+  return (await pending).done === true && end <= log.bounds().endOffset;
 }
 
 /** Takes a permit for the stream. @returns The error for the caller, if it gets none. */
@@ -150,8 +160,10 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
       if (end !== undefined && (await mayMissKeys(exchange, end, "before"))) {
         exchange.response.setHeader("X-Proglog-Keys-May-Be-Missing", "true");
       }
+      const isFuture = to?.kind === "timestamp" && to.timestampMs > host.clock.wallNow();
       return {
         log,
+        end: isFuture ? undefined : end,
         from: resumed ?? (await rangeStart(exchange, given)),
         stream: (request) =>
           host.readerMemory.stream(

@@ -138,6 +138,7 @@ const read: Route = {
         "text/event-stream": { schema: text },
       },
     },
+    204: { description: "An event stream has reached its end, and has nothing left to send" },
     304: { description: "The client has the current answer" },
   },
   problems: [

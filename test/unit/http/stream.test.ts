@@ -12,6 +12,7 @@ import {
   call,
   eventually,
   expectProblem,
+  post,
   RawClient,
   readerOf,
   readUntil,
@@ -467,4 +468,20 @@ test("readers that share the end of the log get the same bytes as a reader of ol
   await eventually(() => gateway.node.openStreams === 0, "the tail is closed");
   for (const [at, kind] of kinds.entries()) expect(texts[at]).toBe(await (await open(kind)).text());
   expect(texts.map((text) => text.split('{"offset"').length - 1)).toEqual([3, 6, 3, 6]);
+});
+
+test.each([
+  ["to=2", "0", 200],
+  ["to=2", "1", 204],
+  ["to=3", "2", 204],
+  ["to=9", "2", 200],
+  ["to=2099-01-01T00:00:00Z", "2", 200],
+  ["follow=false", "2", 200],
+])("an event stream with %s answers a reconnect after %s with %i", async (query, id, status) => {
+  const gateway = await startGateway();
+  await post(gateway, { messages: ["a", "b", "c"] });
+  const headers = { accept: "text/event-stream", "last-event-id": id };
+  const answer = await call(gateway, `/Data?from=0&${query}`, { headers });
+  await answer.text();
+  expect(answer.status).toBe(status);
 });
