@@ -126,11 +126,20 @@ export class Permissions {
   }
 
   /**
-   * Refuses a token with a `proglog` claim, for calls that cover all logs.
+   * Refuses a caller that is limited in any way, for calls whose answers may name any log.
    *
    * @throws ProglogError `permission-denied`
    */
   refuseNarrowed(): void {
+    this.refuseClaim();
+    if (this.scopeOf("read").isWhole) return;
+    throw this.#denied(
+      `may only use some logs, and this answer may name any. Use one without "logs"`,
+    );
+  }
+
+  /** Refuses a token with a `proglog` claim. @throws ProglogError `permission-denied` */
+  refuseClaim(): void {
     if (this.signed?.narrowing === undefined) return;
     throw this.#denied(`is narrowed by its "proglog" claim, so it can't be used here`);
   }

@@ -32,10 +32,10 @@ export interface GuardedRoute {
 }
 
 /**
- * Operations that refuse tokens narrowed by a `proglog` claim, because their responses may name any
- * log, or reveal the cluster's history.
+ * Operations that refuse tokens narrowed by a `proglog` claim, because their responses reveal the
+ * cluster's load or history.
  */
-const aboutAllLogs: readonly string[] = ["metrics", "explainCluster", "membershipEvents"];
+const forOperators: readonly string[] = ["metrics", "membershipEvents"];
 /**
  * Operations that a token limited to some keys may also use. A client needs a log's id before it
  * can read.
@@ -73,7 +73,8 @@ export function checkAccess(
     if (host.access?.rules.isEnforced === true || permissions === auth.permissions.ifEnforced)
       checkQueryToken(route, exchange, permissions);
     const scope = permissions.scopeOf(needs);
-    if (aboutAllLogs.includes(operation)) permissions.refuseNarrowed();
+    if (operation === "explainCluster") permissions.refuseNarrowed();
+    if (forOperators.includes(operation)) permissions.refuseClaim();
     if (log !== undefined) scope.check(log);
     else if (route.log !== "given" && needs !== "read") scope.checkWhole();
   };

@@ -5,6 +5,7 @@
  * because others are down.
  */
 import { ProglogError } from "../../common/errors.js";
+import type { LogScope } from "../../security/log-scope.js";
 import { json, query, schema, text } from "../openapi/description.js";
 import { problemAnswer } from "../response/problem.js";
 import type { Route } from "./route-table.js";
@@ -75,8 +76,15 @@ const metrics: Route = {
     }
     const { contentType, body } = await metrics();
     const headers = { "Content-Type": contentType, "Cache-Control": "no-store" };
-    exchange.send(200, headers, Buffer.from(body));
+    exchange.send(200, headers, Buffer.from(seriesWithin(exchange.scopeOf("read"), body)));
   },
 };
+
+/** Leaves out the series of other logs. Every series with a user's name has the label `log`. */
+function seriesWithin(scope: LogScope, body: string): string {
+  if (scope.isWhole) return body;
+  const series = /^\w+\{(?:.*,)?log="([^"]*)".*\n/gm;
+  return body.replaceAll(series, (line, log: string) => (scope.has(log) ? line : ""));
+}
 
 export const healthRoutes: readonly Route[] = [live, ready, metrics];

@@ -11,12 +11,13 @@ export type Decisions = Readonly<Record<string, string>>;
 
 export const restRights: Decisions = {
   keyed: "read readInLog readLowerCase showLog showKeyHistory",
-  limited: "explainCluster membershipEvents metrics",
+  limited: "membershipEvents metrics",
   "limited narrowed": `
     clusterStatus listAllCursors listAllQueues listGroups listLogs listTopics showAnyRights
     showGroup`,
   "limited narrowed keyed": "dashboard dashboardFile live openApi ready",
   nobody: `
+    explainCluster
     acceptDamage addMember append appendInLog appendLowerCase appendOutcome appendOutcomeInLog
     appendOutcomeLowerCase changeMember claimCursor compactLog dashboardAppend decideOutcome
     decideOutcomeInLog decideOutcomeLowerCase deleteCursor deleteLog deleteQueue deleteSchedule
@@ -29,10 +30,10 @@ export const restRights: Decisions = {
 };
 
 export const grpcRights: Decisions = {
-  limited: "Explain",
   "limited narrowed": `
     GetGroup GetServers GetStatus Identify ListAllCursors ListLogs ListTopics`,
   nobody: `
+    Explain
     AcceptDamage AddMember Backup ChangeCursor ChangeJobs ChangeTopic CompactLog CompareState
     Consume ConsumeBatches ConsumeStream CreateTopic DeleteLog DeleteQueue DeleteSchedule
     DemoteMember Erase Exchange FetchSnapshot Form GetBucketReport GetCursor GetJob GetLog

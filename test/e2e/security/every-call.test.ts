@@ -106,8 +106,6 @@ async function expectRights<Call>(
       const { isRefused, text } = await send(call, token);
       if (!isRefused) admitted.push(who);
       expect(text, `${name} for ${who}`).not.toContain(secret);
-      // The manual says that these may name any log.
-      if (["limited", "mixed"].includes(who) && /^(?:metrics|explain)/i.test(name)) continue;
       expect(text, `${name} for ${who}`).not.toContain(unnamed);
     }
     found[name] = admitted.join(" ") || "nobody";
