@@ -67,8 +67,6 @@ export interface Lane {
   take(work: number): Promise<void> | undefined;
   /** Like `take`, for a caller that can't wait. @returns False if this turn has no time left. */
   takeNow(work: number): boolean;
-  /** Starts no work for the rest of this turn, nor at the start of the next one. */
-  rest(): void;
   /** Takes each step when there is time for it. */
   run<Result>(steps: Steps<Result>, signal?: AbortSignal): Promise<Result>;
 }
@@ -76,7 +74,6 @@ export interface Lane {
 /** What a lane has spent in this turn, and who waits in it. */
 interface Account {
   spent: number;
-  isResting: boolean;
   waiting: { readonly work: number; readonly go: () => void }[];
 }
 
@@ -98,14 +95,10 @@ export class WorkBudget {
   }
 
   #open(name: LaneName): Lane {
-    const account: Account = { spent: 0, isResting: false, waiting: [] };
+    const account: Account = { spent: 0, waiting: [] };
     const lane: Lane = {
       take: (work) => this.#take(account, work),
       takeNow: (work) => this.#takeNow(account, work),
-      rest: () => {
-        account.isResting = true;
-        this.#schedule();
-      },
       run: async (steps, signal) => {
         for (;;) {
           const step = steps.next();
@@ -134,7 +127,7 @@ export class WorkBudget {
   #takeNow(account: Account, work: number): boolean {
     this.#schedule();
     const isFull = account.spent >= laneWorkMax || this.#spent >= totalWorkMax;
-    if (isFull || account.isResting || account.waiting.length > 0) return false;
+    if (isFull || account.waiting.length > 0) return false;
     account.spent += work;
     this.#spent += work;
     return true;
@@ -152,14 +145,10 @@ export class WorkBudget {
   /** Starts a new turn, and lets waiting callers continue until the limits are reached. */
   #begin(): void {
     this.#spent = 0;
-    const ready = this.#line.size === 0 ? [] : [...this.#line].filter((one) => !one.isResting);
-    for (const account of this.#accounts) {
-      account.spent = 0;
-      account.isResting = false;
-    }
+    for (const account of this.#accounts) account.spent = 0;
     if (this.#line.size === 0) return;
     const share = Math.min(laneWorkMax, totalWorkMax / this.#line.size);
-    for (const account of ready) {
+    for (const account of [...this.#line]) {
       if (this.#spent >= totalWorkMax) break;
       let count = 0;
       for (const { work, go } of account.waiting) {

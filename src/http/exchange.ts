@@ -3,7 +3,8 @@
  *
  * Invariants: an exchange is answered at most once. The headers of each answer have the node's
  * name, its term and the end of its log. If the request's body hasn't arrived whole, the answer
- * closes the connection, but only after a moment in which the client can read why.
+ * closes the connection, but only after a moment in which the client can read why. A write that has
+ * arrived whole stays open until its route has ended, even if its connection closes (ADR-0122).
  */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 
@@ -98,6 +99,11 @@ export class Exchange {
   readonly #expectsContinue: boolean;
   #gone: AbortController | undefined;
   #isWaiting = false;
+  /** True once the client has closed the connection, or its own side of it. */
+  #hasSenderEnded = false;
+  #endedTimer: Timer | undefined;
+  #isServed = false;
+  #isDisconnected = false;
   #isClosed = false;
   readonly #whenClosed: (() => void)[] = [];
 
@@ -258,7 +264,17 @@ export class Exchange {
     return this.request.method === "GET" || this.isHead;
   }
 
-  /** Aborts when the client goes away before its answer is complete. */
+  /** True for a write that has arrived whole. It's carried out, even if its sender has gone. */
+  get isWholeWrite(): boolean {
+    return !this.isRead && this.request.complete;
+  }
+
+  /** True if the request needn't be served, because its client has gone. */
+  get isAbandoned(): boolean {
+    return this.#isClosed || (this.request.destroyed && !this.isWholeWrite);
+  }
+
+  /** Aborts when the client goes away before its answer is complete, except for a whole write. */
   get signal(): AbortSignal {
     if (this.#gone === undefined) {
       const gone = new AbortController();
@@ -274,7 +290,7 @@ export class Exchange {
    * Waits for a result that may take a long time, as in a long poll.
    *
    * @param wait Must end soon after its signal aborts, with any result. The signal aborts when the
-   *   client disconnects or loses its permission, or the node stops.
+   *   client disconnects (`markEnded`) or loses its permission, or the node stops.
    */
   async patiently<T>(wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { signal, auth, host } = this;
@@ -284,6 +300,7 @@ export class Exchange {
     auth.onRevoked = (reason) => this.stopWaiting(reason);
     this.#isWaiting = true;
     if (this.host.isClosing()) this.stopWaiting();
+    if (this.#hasSenderEnded) this.#limitWait();
     try {
       return await wait(signal);
     } finally {
@@ -296,12 +313,35 @@ export class Exchange {
     if (this.#isWaiting) this.#gone?.abort(reason ?? stopping());
   }
 
-  /** True once the answer is complete or its connection has closed. */
+  /** Notes that the client sends nothing more. It may have gone, or may still read its answer. */
+  markEnded(): void {
+    this.#hasSenderEnded = true;
+    if (this.#isWaiting) this.#limitWait();
+  }
+
+  /** A worker or a consumer stops waiting at once, so that a dead one gets no job or cursor. */
+  #limitWait(): void {
+    const stop = (): void => {
+      const detail = "The server stopped waiting, because the caller had closed its connection.";
+      this.#gone?.abort(new ProglogError("outcome-unknown", detail));
+    };
+    if (urgentPath.test(this.path)) stop();
+    else this.#endedTimer ??= this.host.clock.setTimer(this.host.options.endedWaitMs, stop);
+  }
+
+  /** Notes that the request's route has ended. */
+  markServed(): void {
+    this.#isServed = true;
+    this.#endedTimer?.cancel();
+    if (this.#isDisconnected) this.markClosed();
+  }
+
+  /** True once the answer is complete, or its connection has closed and no write is under way. */
   get isClosed(): boolean {
     return this.#isClosed;
   }
 
-  /** Calls `listener` once, when the answer is complete or its connection has closed. */
+  /** Calls `listener` once, when `isClosed` becomes true. */
   whenClosed(listener: () => void): void {
     if (this.#isClosed) listener();
     else this.#whenClosed.push(listener);
@@ -315,6 +355,11 @@ export class Exchange {
    */
   markClosed(turn?: Promise<void>): void {
     if (this.#isClosed) return;
+    if (!this.#isServed && !this.response.headersSent && this.isWholeWrite) {
+      this.#isDisconnected = true;
+      this.markEnded();
+      return;
+    }
     this.#isClosed = true;
     this.auth.end();
     const tell = (): void => {

@@ -52,6 +52,11 @@ export interface HttpOptions {
    * it is cut off.
    */
   readonly stallTimeoutMs: number;
+  /**
+   * How long a write may wait for copies or a result after its sender has closed its side. The
+   * server can't tell whether that sender still reads, and meanwhile it holds a connection.
+   */
+  readonly endedWaitMs: number;
   /** The longest `wait` of a read. */
   readonly waitMsMax: number;
   /** The time between the heartbeats that keep a quiet stream open. */
@@ -60,6 +65,8 @@ export interface HttpOptions {
   readonly closeTimeoutMs: number;
   /** Origins whose pages may use the HTTP server; `*` lets all pages read. */
   readonly allowedOrigins: readonly string[];
+  /** Public names that a request's Host may have (request/allowed-hosts.ts). `*` allows all. */
+  readonly allowedHosts: readonly string[];
 }
 
 const mebibyte = 1024 * 1024;
@@ -81,10 +88,12 @@ const defaults: Omit<HttpOptions, RequiredLimit> = Object.freeze({
   keepAliveTimeoutMs: 620_000,
   keepAliveToldMs: 10_000,
   stallTimeoutMs: 60_000,
+  endedWaitMs: 10_000,
   waitMsMax: 300_000,
   heartbeatMs: 15_000,
   closeTimeoutMs: 5_000,
   allowedOrigins: [],
+  allowedHosts: ["*"],
 });
 
 /**
@@ -94,7 +103,7 @@ const defaults: Omit<HttpOptions, RequiredLimit> = Object.freeze({
  */
 export function resolveHttpOptions(options: GivenHttpOptions): HttpOptions {
   const resolved: HttpOptions = { ...defaults, ...options };
-  const { allowedOrigins: _, ...limits } = resolved;
+  const { allowedOrigins, allowedHosts, ...limits } = resolved;
   for (const [name, value] of Object.entries(limits)) {
     if (!Number.isSafeInteger(value) || value < 1) {
       throw invalid(`Option ${name} must be a positive integer, not ${String(value)}.`);

@@ -16,13 +16,14 @@ import { ProglogError } from "../common/errors.js";
 import { callWork } from "../common/work-budget.js";
 import type { TlsFiles } from "../wire/tls/tls-files.js";
 import { tlsByte, TlsListener } from "../wire/tls/tls-listener.js";
-import { AcceptQueue } from "./accept-queue.js";
 import { createHost } from "./exchange-host.js";
 import type { ExchangeHost, HttpServices } from "./exchange-host.js";
 import { addPosition, ClientGoneError, Exchange, stopping } from "./exchange.js";
 import { resolveHttpOptions } from "./options.js";
 import type { GivenHttpOptions } from "./options.js";
+import { hostRefusal } from "./request/allowed-hosts.js";
 import { preflightHeaders } from "./request/cors.js";
+import { headRefusal, TransferCodingError } from "./request/head-checks.js";
 import { traceIdOf } from "./request/request-span.js";
 import { problemAnswer } from "./response/problem.js";
 import { MethodNotAllowedError, RouteTable } from "./routes/route-table.js";
@@ -60,6 +61,8 @@ const pipelinedMax = 1024;
  * longer than this.
  */
 const quietMsMin = 10_000;
+/** Probes come from a few orchestrators and load balancers. */
+const probeConnectionsMax = 64;
 
 export class HttpServer {
   #host: ExchangeHost;
@@ -67,19 +70,23 @@ export class HttpServer {
   readonly #server: Server;
   readonly #port: TlsListener;
   readonly #connections = new Map<Duplex, Connection>();
-  /** The connections of another port that count towards this server's limit. */
+  /**
+   * What else counts towards the limit of connections: those of another port, and writes whose
+   * connections have closed.
+   */
   #sharedCount = 0;
+  #probes: HttpServer | undefined;
   #closed: Promise<void> | undefined;
 
   /** @throws ProglogError `invalid-request` if an option is out of its range. */
-  constructor(settings: HttpServerSettings) {
+  constructor(settings: HttpServerSettings, served = routes) {
     const { tls, options, ...services } = settings;
     this.#host = createHost(
       services,
       resolveHttpOptions(options),
       () => this.#closed !== undefined,
     );
-    this.#routes = new RouteTable(routes);
+    this.#routes = new RouteTable(served);
     this.#server = this.#createServer();
     const { clock } = services;
     const onRefused = (address: string, reason: string): void =>
@@ -101,6 +108,7 @@ export class HttpServer {
     const former = this.#host;
     this.#host = createHost({ ...former, ...services }, former.options, former.isClosing);
     for (const stream of former.streams) stream.abort(stopping());
+    this.#probes?.switchTo(services);
   }
 
   #createServer(): Server {
@@ -120,6 +128,8 @@ export class HttpServer {
       // that the error is a JSON problem document like all others.
       requireHostHeader: false,
     });
+    // Without this, Node.js closes a connection as soon as the client has closed its own side.
+    Object.assign(server, { httpAllowHalfOpen: true });
     server.maxConnections = options.connectionsMax;
     server.on("drop", (dropped?: DropArgument) => {
       this.#port.noteFull(dropped ?? {}, options.connectionsMax);
@@ -137,18 +147,7 @@ export class HttpServer {
       if (socket.writableLength > 0 || (!isAwaited && leftMs <= 0)) socket.destroy();
       else if (!isAwaited) socket.setTimeout(Math.ceil(leftMs));
     });
-    server.on("connection", (socket: Socket) => {
-      const exchanges = new Set<Exchange>();
-      const caller = this.#port.callerOf(socket);
-      this.#connections.set(socket, { caller, exchanges, quietSinceMs: this.#host.clock.now() });
-      if (this.#connections.size >= server.maxConnections) this.#closeIdle();
-      socket.once("close", () => {
-        this.#connections.delete(socket);
-        // Thousands of connections may close at once, each with a stream or a long poll to end. So
-        // the cleanup is spread over several turns of the event loop.
-        for (const exchange of exchanges) exchange.markClosed(this.#host.callLane.take(callWork));
-      });
-    });
+    server.on("connection", (socket: Socket) => this.#connect(socket));
     server.on("request", (request, response) => {
       this.#handle(request, response, false);
     });
@@ -162,6 +161,29 @@ export class HttpServer {
       this.#refuseBroken(error, socket);
     });
     return server;
+  }
+
+  #connect(socket: Socket): void {
+    const exchanges = new Set<Exchange>();
+    const caller = this.#port.callerOf(socket);
+    const connection = { caller, exchanges, quietSinceMs: this.#host.clock.now() };
+    this.#connections.set(socket, connection);
+    if (this.#connections.size >= this.#server.maxConnections) this.#closeIdle();
+    socket.once("end", () => {
+      for (const exchange of exchanges) exchange.markEnded();
+      endUnlessOwed(socket, connection);
+    });
+    socket.once("close", () => {
+      this.#connections.delete(socket);
+      for (const exchange of exchanges) {
+        // Thousands of connections may close at once, each with a stream or a long poll to end. So
+        // the cleanup is spread over several turns of the event loop.
+        exchange.markClosed(this.#host.callLane.take(callWork));
+        if (exchange.isClosed) continue;
+        this.#addShared(1);
+        exchange.whenClosed(() => this.#addShared(-1));
+      }
+    });
   }
 
   /**
@@ -228,7 +250,6 @@ export class HttpServer {
       this.#server.once("error", fail);
       this.#server.listen({ host, port, backlog: 4096 }, () => {
         this.#server.off("error", fail);
-        new AcceptQueue(this.#host.clock, this.#host.callLane).attach(this.#server);
         this.#server.on("error", (error) => {
           this.#host.logger.error({ error }, "http-server-error");
         });
@@ -238,6 +259,19 @@ export class HttpServer {
     const bound = this.#server.address() as AddressInfo;
     this.#host.logger.info({ host: bound.address, port: bound.port }, "http-listening");
     return { host: bound.address, port: bound.port };
+  }
+
+  /**
+   * Serves /livez and /readyz on a second port too, without TLS. Node.js accepts only one connection
+   * of a port in each turn of the event loop, so in a flood, a probe would wait behind thousands.
+   *
+   * @throws The errors of `listen`.
+   */
+  async listenForProbes(host: string, port: number): Promise<BoundAddress> {
+    const options = { ...this.#host.options, connectionsMax: probeConnectionsMax };
+    const probes = routes.filter(({ isProbe }) => isProbe === true);
+    this.#probes = new HttpServer({ ...this.#host, options }, probes);
+    return this.#probes.listen(host, port);
   }
 
   /**
@@ -275,7 +309,7 @@ export class HttpServer {
       this.#host.logger.warn({ connections: this.#connections.size }, "http-close-cut-connections");
       for (const socket of this.#connections.keys()) socket.destroy();
     });
-    await ended;
+    await Promise.all([ended, this.#probes?.close(timeoutMs)]);
     timer.cancel();
   }
 
@@ -283,24 +317,30 @@ export class HttpServer {
     const connection = this.#connections.get(request.socket);
     // The client has already disconnected.
     if (connection === undefined) return;
-    const { caller, exchanges } = connection;
-    const exchange = new Exchange(this.#host, { request, response, expectsContinue, caller });
-    const isCrowded = exchanges.size >= pipelinedMax;
-    this.#track(connection, exchange);
-    if (request.headers.host === undefined && request.httpVersion === "1.1") {
-      const detail = "An HTTP/1.1 request needs the header Host.";
-      this.#fail(exchange, new ProglogError("invalid-request", detail));
+    const refusal = hostRefusal(request.headers.host ?? "", this.#host.options.allowedHosts);
+    if (refusal !== undefined) {
+      // The usual headers describe the cluster, and a stranger's page could read them.
+      const { status, headers, body } = problemAnswer(refusal, { isRead: false });
+      response.writeHead(status, { ...headers, Connection: "close" }).end(body);
       return;
     }
+    const { caller, exchanges } = connection;
+    const exchange = new Exchange(this.#host, { request, response, expectsContinue, caller });
+    const error =
+      exchanges.size >= pipelinedMax ? crowded() : headRefusal(request, exchange.isRead);
+    this.#track(connection, exchange);
     const preflight = preflightHeaders(request, this.#host.options.allowedOrigins);
     if (preflight !== undefined) {
       exchange.send(204, preflight, "");
       return;
     }
-    const served = isCrowded ? Promise.reject(crowded()) : this.#dispatch(exchange);
-    served.catch((error: unknown) => {
-      this.#fail(exchange, error);
-    });
+    (error === undefined ? this.#dispatch(exchange) : Promise.reject(error)).then(
+      () => exchange.markServed(),
+      (thrown: unknown) => {
+        this.#fail(exchange, thrown);
+        exchange.markServed();
+      },
+    );
   }
 
   /**
@@ -309,7 +349,7 @@ export class HttpServer {
    */
   #dispatch(exchange: Exchange): Promise<void> {
     const later = async (): Promise<void> => {
-      if (!exchange.isClosed && !exchange.request.destroyed) await this.#routes.dispatch(exchange);
+      if (!exchange.isAbandoned) await this.#routes.dispatch(exchange);
     };
     return exchange.lane.take(callWork)?.then(later) ?? this.#routes.dispatch(exchange);
   }
@@ -324,6 +364,7 @@ export class HttpServer {
       // An answer that started before the server began to close has no `Connection: close` header.
       // So the server has to close the connection here.
       if (this.#closed !== undefined && exchanges.size === 0) exchange.request.socket.destroySoon();
+      else endUnlessOwed(exchange.request.socket, connection);
     });
   }
 
@@ -346,7 +387,8 @@ export class HttpServer {
     const { headers } = exchange.request;
     const answer = problemAnswer(error, {
       isRead: exchange.isRead,
-      isIngest: exchange.isIngest,
+      // A log shipper would repeat a request with 503 indefinitely.
+      isIngest: exchange.isIngest && !(error instanceof TransferCodingError),
       // A browser would remember the password, and send it with the requests of other pages.
       asksForBasic: exchange.isIngest && !("origin" in headers || "sec-fetch-site" in headers),
       dataPath: exchange.dataPath,
@@ -421,6 +463,12 @@ export class HttpServer {
       socket.destroy();
     });
   }
+}
+
+/** After a client has closed its side, its connection stays open only for the answers to writes. */
+function endUnlessOwed(socket: Socket, { exchanges }: Connection): void {
+  if (!socket.readableEnded || socket.writableEnded) return;
+  if (![...exchanges].some(({ isWholeWrite }) => isWholeWrite)) socket.end();
 }
 
 function crowded(): ProglogError {

@@ -65,7 +65,9 @@ export function openApiOf(routes: readonly Route[]) {
     info: {
       title: "proglog",
       version: "1",
-      description: "The REST gateway of a replicated commit log.",
+      description:
+        "The REST gateway of a replicated commit log. Any request gets 421 if an open server " +
+        "doesn't allow its Host, and 501 if it has a Transfer-Encoding other than chunked.",
       license: { name: "MIT", identifier: "MIT" },
     },
     servers: [{ url: "/" }],

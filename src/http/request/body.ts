@@ -4,7 +4,7 @@
  * Invariant: the budget counts the bytes that arrive or are inflated, not those that Content-Length
  * announces. They are given back when reading fails, or when the caller releases the body.
  */
-import type { Readable } from "node:stream";
+import { Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 
 import { noteDiscard } from "../../common/discards.js";
@@ -51,6 +51,7 @@ export class Body {
     const bytesMax = this.isGzip ? Math.ceil(this.#bytesMax * 1.01) + 1024 : this.#bytesMax;
     const announced = Number(request.headers["content-length"] ?? 0);
     if (announced > bytesMax) throw tooLarge("The body", this.#bytesMax);
+    if (request.destroyed) return this.#takeBuffered(bytesMax);
     this.#exchange.inviteBody();
     return this.#collect(request, bytesMax, () => clientGone);
   }
@@ -95,6 +96,15 @@ export class Body {
     this.#heldBytes = 0;
     // The request's listeners keep this object in memory for as long as the request lives.
     this.bytes = nothing;
+  }
+
+  /** After its connection has closed, a request emits no events, but still has its bytes. */
+  #takeBuffered(bytesMax: number): Promise<void> {
+    const { request } = this.#exchange;
+    if (!request.complete) throw clientGone;
+    const chunks: Buffer[] = [];
+    for (let chunk; (chunk = request.read() as Buffer | null) !== null;) chunks.push(chunk);
+    return this.#collect(Readable.from(chunks), bytesMax, () => clientGone);
   }
 
   /** @param broken Makes the error for a source that fails or closes early. */

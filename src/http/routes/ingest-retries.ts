@@ -28,7 +28,7 @@ const electionCodes: ReadonlySet<ErrorCode> = new Set([
 ]);
 
 /**
- * Calls `send` until it succeeds, the time is up, the sender disconnects or the server stops.
+ * Calls `send` until it succeeds, the time is up or the server stops.
  *
  * @param mayRepeat False once the append may be in the log, unless it has a producer.
  */
@@ -56,7 +56,7 @@ export async function retryDuringElection<Answer>(
       await sleep(clock, pauseMs);
       // Thousands of requests may wait, and their tries must not delay the election.
       await appendLane.take(callWork + records.length / 4096);
-      if (exchange.isClosed || isClosing()) throw unknown ?? error;
+      if (isClosing()) throw unknown ?? error;
       leftMs = Math.max(tryMsMin, Math.ceil(startMs + timeoutMs - clock.now()));
     }
   }

@@ -112,7 +112,7 @@ async function serve(route: Route, exchange: Exchange, parameters: string[]): Pr
     const checking = checkAccess(route, exchange, parameters[0] ?? "");
     if (checking !== undefined) {
       await checking;
-      if (exchange.isClosed || exchange.request.destroyed) return;
+      if (exchange.isAbandoned) return;
     }
     const named = exchange.request.headers["x-proglog-cluster-id"];
     if (typeof named === "string") checkClusterId(named, exchange.host.cluster.identify());

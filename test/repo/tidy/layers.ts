@@ -81,8 +81,6 @@ const restrictions: readonly Restriction[] = [
     allowedIn: within(
       "src/storage/disk/node-disk.ts",
       "src/wire/tls/tls-files.ts",
-      // It reads from sockets.
-      "src/http/accept-queue.ts",
       "src/cli/",
       "src/agent/",
     ),

@@ -126,9 +126,9 @@ describe("an append", () => {
       key: "ké",
       headers: { a: "1", b: "x y" },
     });
-    const text = await call(gateway, "/Data", { method: "POST", body: '{"message":1}' });
+    const text = await call(gateway, "/Data", { method: "POST", body: '{"n":1}' });
     expect(text.status).toBe(201);
-    expect(gateway.node.records[1]?.value.toString()).toBe('{"message":1}');
+    expect(gateway.node.records[1]?.value.toString()).toBe('{"n":1}');
     expect(gateway.node.records[1]?.json).toBeUndefined();
   });
 
@@ -202,8 +202,8 @@ describe("an append", () => {
     expect(await response.json()).toEqual({ committed: false });
   });
 
-  test("stops waiting for copies when its client disconnects", async () => {
-    const gateway = await startGateway();
+  test("stops waiting for copies soon after its client disconnects", async () => {
+    const gateway = await startGateway({ endedWaitMs: 50 });
     gateway.node.hold();
     const stop = new AbortController();
     const append = post(gateway, { message: 1, w: "all" }, { signal: stop.signal });

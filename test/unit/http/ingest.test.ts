@@ -344,18 +344,19 @@ describe("without a leader", () => {
     });
   });
 
-  test("a sender that disconnects isn't retried for", async () => {
+  test("a sender that disconnects is still retried for", async () => {
     const { gateway, node, pass } = await start();
     const client = new RawClient(gateway.port);
     client.send(
       "POST /logs/orders/data?body=raw HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\na",
     );
     await pass(0);
-    client.socket.end();
-    await client.closed();
+    client.socket.resetAndDestroy();
     await call(gateway, "/livez");
     await pass(1000);
-    expect(node.requests).toHaveLength(1);
+    node.lead();
+    await pass(1000);
+    expect(valuesOf(gateway)).toEqual(["a"]);
   });
 
   test.each([
