@@ -20,9 +20,9 @@ const root = resolve(import.meta.dirname, "..");
 /** Options that the chart sets itself or has no use for, so that its users can't set them. */
 const chartKeys: ReadonlySet<string> = new Set([
   ...["nodeName", "dataDir", "httpAddr", "rpcAddr", "advertiseHttpAddr", "advertiseRpcAddr"],
-  ...["slotsDir", "rpcProxyAddr", "kafkaAddr", "advertiseKafkaAddr"],
+  ...["slotsDir", "rpcProxyAddr", "kafkaAddr", "advertiseKafkaAddr", "probeAddr"],
   ...["join", "bootstrap", "formation", "formationSettleMs", "leaveOnTerminate"],
-  ...["accessFile", "tls", "tlsCert", "tlsKey", "tlsCa", "config"],
+  ...["accessFile", "tls", "tlsCert", "tlsKey", "tlsCa", "allowUnauthenticated", "config"],
 ]);
 
 function pageWithTables(page: string): string {

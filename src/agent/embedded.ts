@@ -9,8 +9,9 @@ import { guardedLogger, silentLogger } from "../observability/logger.js";
 import { startNode } from "./node.js";
 import { readAccess } from "./options/access-file.js";
 import { containerMemoryBytes } from "./options/memory.js";
+import { refuseExposure } from "./options/open-server.js";
 import type { NodeOptions } from "./options/options.js";
-import { nodeOptions } from "./options/options.js";
+import { nodeListeners, nodeOptions } from "./options/options.js";
 import type { RunningNode } from "./running-node.js";
 
 interface Started {
@@ -28,6 +29,7 @@ export async function startEmbedded(
 ): Promise<Started> {
   const { memoryBytes = containerMemoryBytes() } = given;
   const options = nodeOptions({ ...given, memoryBytes }, hostname());
+  refuseExposure(options, nodeListeners, (key) => key);
   const { accessFile, tls, tlsCa, tlsCert, tlsKey } = options;
   const token = readAccess(accessFile, { requiresTls: tls === "require" })?.nodeToken;
   const secrets = tls === "off" ? { token } : { token, tlsCa, tlsCert, tlsKey };

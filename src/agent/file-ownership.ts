@@ -1,9 +1,11 @@
 /**
- * Keeps a node's files usable for its user after root has written them (ADR-0089), and finds the
- * file behind a permission error. It never follows a link within a directory.
+ * Keeps a node's files usable for its user after root has written them (ADR-0089), keeps them
+ * from other users, and finds the file behind a permission error. It never follows a link within a
+ * directory.
  */
 import {
   accessSync,
+  chmodSync,
   constants,
   existsSync,
   lchownSync,
@@ -43,6 +45,18 @@ export function transferOwnership(path: string, intendedOwner: Owner | undefined
     lchownSync(path, intendedOwner.uid, intendedOwner.gid);
   } catch {
     // The file is gone, or its file system has fixed owners. A start that is denied says so.
+  }
+}
+
+/** Makes the directories private that LevelDB has created with the default mode. */
+export function closeToOthers(directory: string): void {
+  for (const path of ["checkpoint", "lock"].map((name) => join(directory, name))) {
+    try {
+      const found = lstatSync(path);
+      if (found.isDirectory()) chmodSync(path, found.mode & 0o7700);
+    } catch {
+      // It belongs to another user, or its file system has fixed modes.
+    }
   }
 }
 

@@ -116,6 +116,8 @@ export async function startGateway(
     const httpAddr = await listen("--http-addr", http, options.httpAddr);
     const rpcProxyAddr =
       options.rpcProxyAddr && (await listen("--rpc-proxy-addr", proxy, options.rpcProxyAddr));
+    const probes = { listen: http.listenForProbes.bind(http) };
+    if (options.probeAddr !== undefined) await listen("--probe-addr", probes, options.probeAddr);
     served.start();
     return { name: nodeName, httpAddr, rpcProxyAddr, close: async () => (closed ??= close()) };
   } catch (error) {

@@ -12,8 +12,10 @@ import {
   gatewayOptions,
   nodeOptionKeys,
 } from "../agent/options/gateway-options.js";
+import { refuseExposure } from "../agent/options/open-server.js";
 import { optionTable } from "../agent/options/option-table.js";
-import { flagOf, optionKeys } from "../agent/options/options.js";
+import { flagOf, gatewayListeners, nodeListeners, optionKeys } from "../agent/options/options.js";
+import { checkVariables } from "../agent/options/unknown-variables.js";
 import { UsageError } from "../common/usage-error.js";
 import { exitCodes } from "./process-context.js";
 import type { ProcessContext, Run } from "./process-context.js";
@@ -39,7 +41,8 @@ Examples:
 $ proglog-node                          One node, with data in ./proglog-data
 $ proglog-node cluster --nodes 3        Three nodes on this machine
 $ proglog-node gateway --join a:8400    One address for a whole cluster
-$ proglog-node --http-addr 0.0.0.0:5000 --rpc-addr 0.0.0.0:8400 --join a:8400
+$ proglog-node --http-addr 0.0.0.0:5000 --rpc-addr 0.0.0.0:8400 --join a:8400 \\
+    --access-file access.yaml
 
 Usage: proglog-node [command] [options]`;
 
@@ -168,6 +171,7 @@ function addCommands(parser: Argv, { context, choose, isHelpAsked }: Decision): 
       (command) => withNodeFlags(command, isHelpAsked, nodeOptionKeys),
       (split) => {
         const resolved = optionsFrom(split, context);
+        refuseExposure(resolved.values, nodeListeners);
         choose(async () => {
           const { start } = await import("./proglog-node/start.js");
           return start(resolved, context);
@@ -194,6 +198,7 @@ function addCommands(parser: Argv, { context, choose, isHelpAsked }: Decision): 
       (split) => {
         const resolved = optionsFrom(split, context);
         const options = gatewayOptions(resolved);
+        refuseExposure(resolved.values, gatewayListeners);
         choose(async () => {
           const { runGateway } = await import("./proglog-node/gateway.js");
           return runGateway(options, resolved.warnings, context);
@@ -221,6 +226,8 @@ function addTools(parser: Argv, { context, choose }: Decision): Argv {
       "Run several nodes on this machine",
       (command) => addFlags(command, clusterTable),
       (split) => {
+        // Each node reports the warnings itself.
+        checkVariables(context.env);
         const options = clusterOptions(split, context);
         choose(async () => runCluster(options, context));
       },
@@ -263,6 +270,7 @@ function addTools(parser: Argv, { context, choose }: Decision): Argv {
       (command) => addRecoverFlags(command).epilogue(recoverNote),
       (split) => {
         const options = recoverOptions(split);
+        context.keepFilesPrivate?.();
         choose(async () => runRecover(options, context));
       },
     );

@@ -34,6 +34,8 @@ export interface ProcessContext {
   readonly listenForStop: () => StopRequest;
   /** Reports that the node is serving. Absent unless another command started this process. */
   readonly tellStarter?: () => void;
+  /** Makes the files that the process creates from now on private, even those of libraries. */
+  readonly keepFilesPrivate?: () => void;
   /** Registers a handler for uncaught errors. Such errors then no longer end the process. */
   readonly onUncaught: (handle: (error: unknown) => void) => void;
   readonly exit: (code: number) => void;

@@ -83,6 +83,7 @@ const context: ProcessContext = {
   ...(isatty(0) && isatty(1) ? { ask } : {}),
   listenForStop: () => listenForStop(process, hasTerminal()),
   ...(process.connected ? { tellStarter } : {}),
+  keepFilesPrivate: () => void process.umask(0o077),
   onUncaught: (handle) => {
     process.on("uncaughtException", handle);
   },

@@ -5,10 +5,11 @@
  */
 import type { GivenHttpOptions } from "../../http/options.js";
 import { memoryFor, readerMemoryOf } from "./memory.js";
+import { allowedHosts } from "./open-server.js";
 import { kibibyte, mebibyte } from "./option-kinds.js";
 import type { ResolvedOptions } from "./option-sources.js";
 import { optionTable } from "./option-table.js";
-import { optionKeys } from "./options.js";
+import { checkDistinct, gatewayListeners, optionKeys } from "./options.js";
 import type { NodeOptions, OptionValues } from "./options.js";
 import { UsageError } from "../../common/usage-error.js";
 
@@ -31,10 +32,8 @@ export function gatewayOptions({ values }: ResolvedOptions): GatewayOptions {
   if (values.join.length === 0) {
     throw new UsageError("A gateway needs --join with the gRPC address of any member.");
   }
-  const { rpcProxyAddr, httpAddr } = values;
-  if (rpcProxyAddr === httpAddr && !httpAddr.endsWith(":0")) {
-    throw new UsageError(`--http-addr and --rpc-proxy-addr can't both be ${httpAddr}.`);
-  }
+  checkDistinct(values, gatewayListeners);
+  const { rpcProxyAddr } = values;
   if (rpcProxyAddr !== undefined && values.join.includes(rpcProxyAddr)) {
     throw new UsageError(`--join must name members, but ${rpcProxyAddr} is the --rpc-proxy-addr.`);
   }
@@ -66,5 +65,6 @@ export function httpOptions(options: GatewayOptions): GivenHttpOptions {
     connectionsMax: options.httpConnectionsMax,
     streamsMax: options.streamsMax,
     allowedOrigins: options.allowOrigin,
+    allowedHosts: allowedHosts(options),
   };
 }

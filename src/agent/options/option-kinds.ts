@@ -24,8 +24,9 @@ export const kibibyte = 2 ** 10;
 export const mebibyte = 2 ** 20;
 export const gibibyte = 2 ** 30;
 
-/** Maximum number of addresses or origins in a list. */
+/** Maximum number of addresses, origins or names in a list. */
 const listMax = 64;
+const hostPattern = /^(?:\*|(?:\*\.)?[\w-]{1,63}(?:\.[\w-]{1,63}){0,126})$/;
 
 /** The type of the value for each kind of option. */
 interface KindValues {
@@ -50,6 +51,8 @@ interface KindValues {
   readonly addresses: readonly string[];
   /** Origins of web pages as browsers send them, or `*`. */
   readonly origins: readonly string[];
+  /** DNS names in lower case. Each may start with `*.`, or be `*`. */
+  readonly hosts: readonly string[];
   readonly tags: Tags;
   readonly tagValue: string;
 }
@@ -107,7 +110,7 @@ export type OptionRow =
   | Row<"boolean">
   | Row<"name" | "path" | "pem" | "url" | "bucket" | "address">
   | (Row<"listenAddress"> & { readonly examplePort: number })
-  | Row<"addresses" | "origins" | "tags" | "tagValue">;
+  | Row<"addresses" | "origins" | "hosts" | "tags" | "tagValue">;
 
 /** Options by their keys. */
 export type OptionRows = Readonly<Record<string, OptionRow>>;
@@ -197,6 +200,8 @@ function parse(row: OptionRow, given: unknown): unknown {
       return parseList(given, (item) => parseHostAndPort(item, 1));
     case "origins":
       return parseList(given, parseOrigin);
+    case "hosts":
+      return parseList(given, (item) => parseText(item, hostPattern)?.toLowerCase());
     case "tags":
       return parseTags(given);
     case "tagValue":
@@ -295,6 +300,8 @@ export function allowedText(row: OptionRow): string {
       return `host:port, or up to ${String(listMax)} of them, separated by commas`;
     case "origins":
       return "origins such as https://app.example.com (no path), separated by commas, or *";
+    case "hosts":
+      return "names such as log.example.com or *.example.com (no port), separated by commas, or *";
     case "tagValue":
       return "1 to 63 letters, digits and ._:/-";
     case "tags":

@@ -2,8 +2,8 @@
  * Finds the value of each option: in the flags, then in the environment, then in the options file.
  *
  * The caller passes in all three sources, so nothing here depends on the process. An unknown flag
- * or file key is an error. An unknown `PROGLOG_` variable is only a warning, because other programs
- * set variables too.
+ * or file key is an error. So is a misspelt variable. Any other unknown `PROGLOG_` variable is only a
+ * warning, because other programs set variables too.
  */
 import { isPemText, mayHoldSecret } from "../../common/text/secret-text.js";
 import { listedIn } from "../../observability/trace-settings.js";
@@ -19,6 +19,7 @@ import {
 } from "./options.js";
 import type { OptionKey, OptionValues } from "./options.js";
 import { readSettings } from "./settings-file.js";
+import { checkVariables } from "./unknown-variables.js";
 import { UsageError } from "../../common/usage-error.js";
 
 /** Where a value was set, and the name that it has there. */
@@ -46,23 +47,9 @@ export interface ResolvedOptions {
   readonly warnings: readonly string[];
 }
 
-const prefix = "PROGLOG_";
-
 /** If this variable asks for OTLP without an endpoint, OpenTelemetry's default applies. */
 const exporterName = "OTEL_TRACES_EXPORTER";
 const otlpDefault = "http://localhost:4318";
-
-/** Options of `proglog`, which can run in the same environment. */
-const clientNames = ["PROGLOG_SERVER", "PROGLOG_TOKEN", "PROGLOG_LOG", "PROGLOG_TLS_SERVER_NAME"];
-
-/**
- * Variables that Kubernetes adds to every container if there's a Service whose name starts with
- * proglog.
- */
-const serviceLinks = [
-  /^PROGLOG_(?:[A-Z0-9_]+_)?PORT(?:_\d+_(?:TCP|UDP|SCTP)(?:_(?:PROTO|PORT|ADDR))?)?$/,
-  /^PROGLOG_(?:[A-Z0-9_]+_)?SERVICE_(?:HOST|PORT(?:_[A-Z0-9_]+)?)$/,
-];
 
 /**
  * Finds the value of each option, and where the value was set.
@@ -79,6 +66,7 @@ export function resolveOptions(inputs: OptionInputs): ResolvedOptions {
     sources[key] = source;
   };
   refuseUnknownFlags(argv);
+  const warnings = checkVariables(env);
   for (const key of optionKeys) {
     const flag = `--${flagOf(key)}`;
     take(key, flagValue(key, argv[flagOf(key)]), { kind: "flag", name: flag }, flag);
@@ -94,7 +82,6 @@ export function resolveOptions(inputs: OptionInputs): ResolvedOptions {
       take(key, value, { kind: "file", name: key, path }, `${key} in ${path}`);
     });
   }
-  const warnings = warningsOf(env);
   for (const key of optionKeys) {
     for (const name of sharedNamesOf(key)) {
       try {
@@ -139,7 +126,7 @@ function refuseUnknownFlags(argv: OptionInputs["argv"]): void {
   if (unknown !== undefined) throw new UsageError(`There is no option --${unknown}.`);
 }
 
-const listKinds: ReadonlySet<string> = new Set(["addresses", "origins", "tags"]);
+const listKinds: ReadonlySet<string> = new Set(["addresses", "origins", "hosts", "tags"]);
 
 /** Only a list can be given more than once. Its parts are joined. */
 function flagValue(key: OptionKey, value: unknown): unknown {
@@ -165,18 +152,6 @@ function checkPath(name: string, value: string): void {
   if (!isQuoted && !/\s$/.test(value)) return;
   const what = isQuoted ? "has quotes around its path" : "ends with a line break or a space";
   throw new UsageError(`${name} ${what}. Remove that: it would become part of the value.`);
-}
-
-function warningsOf(env: OptionInputs["env"]): string[] {
-  const known = new Set([...optionKeys.map(environmentNameOf), ...clientNames]);
-  return Object.entries(env)
-    .filter(([name, value = ""]) => name.startsWith(prefix) && value !== "" && !known.has(name))
-    .filter(([name, value = ""]) => !isServiceLink(name, value))
-    .map(([name]) => `There is no option ${name}. It is ignored.`);
-}
-
-function isServiceLink(name: string, value: string): boolean {
-  return value.startsWith("tcp://") || serviceLinks.some((pattern) => pattern.test(name));
 }
 
 function eachFileValue(

@@ -64,6 +64,14 @@ const identity = {
     default: undefined,
     defaultText: "off",
   },
+  probeAddr: {
+    kind: "listenAddress",
+    examplePort: 5099,
+    help: "Another address for `/livez` and `/readyz`, where a flood of requests can't delay them.",
+    default: undefined,
+    defaultText: "off",
+    isForGateways: true,
+  },
   advertiseHttpAddr: {
     kind: "address",
     help: "HTTP address at which others reach this node.",
@@ -167,6 +175,19 @@ const security = {
     kind: "path",
     help: "Permissions by token, JWT issuer or certificate. Use the same file on every node.",
     default: undefined,
+    isForGateways: true,
+  },
+  allowUnauthenticated: {
+    kind: "boolean",
+    help: "Listen beyond loopback without an access file or required TLS. Anybody there is an admin.",
+    default: false,
+    isForGateways: true,
+  },
+  allowHost: {
+    kind: "hosts",
+    help: "Public names to answer to over HTTP, if there is no access file or required TLS.",
+    default: () => [],
+    defaultText: "none",
     isForGateways: true,
   },
   tlsCert: {

@@ -22,6 +22,12 @@ export type NodeOptions = Omit<OptionValues, (typeof commandKeys)[number]>;
 
 export type OptionKey = keyof OptionValues;
 
+/** The options with the addresses that a node listens on. */
+export const nodeListeners = ["httpAddr", "rpcAddr", "kafkaAddr", "probeAddr"] as const;
+/** The same for a gateway. */
+export const gatewayListeners = ["httpAddr", "rpcProxyAddr", "probeAddr"] as const;
+export type ListenerKey = (typeof nodeListeners | typeof gatewayListeners)[number];
+
 /** The largest value that `--max-record-bytes` can have. */
 export const [, recordBytesLimit] = optionTable.maxRecordBytes.range;
 
@@ -84,18 +90,18 @@ export function nodeOptions(given: Partial<NodeOptions>, hostname: string): Node
 }
 
 function checkRelations(values: OptionValues): void {
-  const { electionTimeoutMs, heartbeatMs, httpAddr, rpcAddr } = values;
+  const { electionTimeoutMs, heartbeatMs } = values;
   if (electionTimeoutMs < 5 * heartbeatMs) {
     throw new UsageError(
       `--election-timeout-ms (${String(electionTimeoutMs)}) must be at least 5 times ` +
         `--heartbeat-ms (${String(heartbeatMs)}). 10 times is recommended.`,
     );
   }
-  if (httpAddr === rpcAddr && !httpAddr.endsWith(":0")) {
-    throw new UsageError(`--http-addr and --rpc-addr can't both be ${httpAddr}.`);
+  if (values.kafkaAddr === undefined && values.advertiseKafkaAddr !== undefined) {
+    throw new UsageError("--advertise-kafka-addr also needs --kafka-addr.");
   }
+  checkDistinct(values, nodeListeners);
   checkSlots(values);
-  checkKafka(values);
   checkTls(values);
   checkBucket(values);
   checkHoldsRecord(values, "segmentBytes", 1);
@@ -109,14 +115,13 @@ function checkSlots({ slotsDir, join, bootstrap }: OptionValues): void {
   throw new UsageError("--slots-dir needs --join, and can't be used with --bootstrap.");
 }
 
-function checkKafka(values: OptionValues): void {
-  const { kafkaAddr, advertiseKafkaAddr } = values;
-  if (kafkaAddr === undefined && advertiseKafkaAddr !== undefined) {
-    throw new UsageError("--advertise-kafka-addr also needs --kafka-addr.");
-  }
-  for (const key of ["httpAddr", "rpcAddr"] as const) {
-    if (values[key] !== kafkaAddr || kafkaAddr.endsWith(":0")) continue;
-    throw new UsageError(`--${flagOf(key)} and --kafka-addr can't both be ${kafkaAddr}.`);
+/** @throws UsageError if two of these listeners have the same address. */
+export function checkDistinct(values: OptionValues, keys: readonly ListenerKey[]): void {
+  for (const key of keys) {
+    const address = values[key];
+    const first = keys.find((other) => values[other] === address) ?? key;
+    if (first === key || address === undefined || address.endsWith(":0")) continue;
+    throw new UsageError(`--${flagOf(first)} and --${flagOf(key)} can't both be ${address}.`);
   }
 }
 

@@ -115,6 +115,7 @@ function optionsFor(
     httpAddr: anyPort(options.httpAddr),
     rpcAddr: anyPort(options.rpcAddr),
     kafkaAddr: options.kafkaAddr && anyPort(options.kafkaAddr),
+    probeAddr: undefined,
     advertiseHttpAddr: undefined,
     advertiseRpcAddr: undefined,
     advertiseKafkaAddr: undefined,

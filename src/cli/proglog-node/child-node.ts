@@ -37,6 +37,7 @@ const ownKeys: readonly OptionKey[] = [
   "slotsDir",
   "httpAddr",
   "rpcAddr",
+  "probeAddr",
   "advertiseHttpAddr",
   "advertiseRpcAddr",
   "kafkaAddr",

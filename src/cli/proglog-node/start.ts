@@ -18,6 +18,7 @@ import type { Started } from "./service-lifecycle.js";
 
 /** Runs the node, and resolves with the exit code after everything has been closed. */
 export async function start(resolved: ResolvedOptions, context: ProcessContext): Promise<number> {
+  context.keepFilesPrivate?.();
   const { dataDir } = resolved.values;
   const work = async (): Promise<number> => run(resolved, context);
   // A new node belongs to the user that starts it.

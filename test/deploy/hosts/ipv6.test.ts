@@ -23,7 +23,11 @@ const directory = mkdtempSync(join(tmpdir(), "proglog-ipv6-"));
 /** Starts `proglog-node` on a host. */
 function start(at: number, ...words: readonly string[]): void {
   const { enter } = hostAt(at);
-  runs.push(new Run(words, join(directory, `${at}.log`), { command: enter }));
+  runs.push(
+    new Run([...words, "--allow-unauthenticated"], join(directory, `${at}.log`), {
+      command: enter,
+    }),
+  );
 }
 
 function hostAt(at: number): Namespace {

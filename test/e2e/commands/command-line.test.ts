@@ -42,6 +42,7 @@ describe("wrong usage", () => {
     [["stat"], "Unknown argument: stat."],
     [["--http-addr"], "--http-addr needs a value."],
     [["--http-addr", "5000"], `--http-addr can't be "5000". Use host:port, such as`],
+    [["--rpc-addr", "0.0.0.0:0"], "set --allow-unauthenticated."],
     [["--no-join"], "--join can't be false"],
     [["config", "--help=3"], "--help takes no value."],
     [["config", "--version=3"], "--version takes no value."],

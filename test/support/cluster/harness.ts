@@ -166,6 +166,7 @@ export class NodeProcess {
       ...["--http-addr", options.listen?.httpAddr ?? this.httpAddr],
       // If the node listens elsewhere, clients reach it through a relay that listens here.
       ...(options.listen === undefined ? [] : ["--advertise-http-addr", this.httpAddr]),
+      ...(options.listen === undefined ? [] : ["--allow-unauthenticated"]),
       ...["--rpc-addr", this.rpcAddr],
       ...(options.join.length === 0 ? [] : ["--join", options.join.join(",")]),
       ...options.flags,

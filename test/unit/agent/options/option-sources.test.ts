@@ -100,6 +100,30 @@ describe("the environment", () => {
     expect(warnings).toEqual(["There is no option PROGLOG_HTTP_PORT_NUMBER. It is ignored."]);
   });
 
+  test.each([
+    ...["ACCESSFILE", "_ACCESS_FILE", "ACCESS__FILE", "ACESS_FILE", "ACCESS_FIEL", "ACES_FILE"],
+    ...["ACCESS_FILE_PATH", "NODE_ACCESS_FILE", "access_file"],
+  ])("can't have the misspelt name PROGLOG_%s", (name) => {
+    const env = { [`PROGLOG_${name}`]: "a.yaml" };
+    expect(() => resolve({ env })).toThrow(UsageError);
+    expect(() => resolve({ env })).toThrow("Did you mean PROGLOG_ACCESS_FILE?");
+  });
+
+  test("can have names that are far from every option", () => {
+    const names = [
+      "VERSION",
+      "IMAGE",
+      "URL",
+      "HOME",
+      "DIR",
+      "ADMIN_TOKEN",
+      "JOB_KEY",
+      "JOB_OFFSET",
+    ];
+    const env = Object.fromEntries(names.map((name) => [`PROGLOG_${name}`, "x"]));
+    expect(resolve({ env }).warnings).toHaveLength(names.length);
+  });
+
   test("can have the variables that Kubernetes adds for a Service called proglog", () => {
     const env = {
       PROGLOG_PORT: "tcp://10.0.0.1:8400",
