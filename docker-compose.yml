@@ -26,6 +26,8 @@ services:
     command: [start]
     environment:
       PROGLOG_JOIN: proglog-node:8400
+      # Only this project's containers can reach the nodes.
+      PROGLOG_ALLOW_UNAUTHENTICATED: "true"
       # Each replica locks a slot of this volume, and keeps its node there.
       PROGLOG_SLOTS_DIR: /slots
       # Replicas that are removed by scaling leave the cluster. If all are stopped, none leaves.
@@ -58,6 +60,10 @@ services:
     command: [gateway]
     environment:
       PROGLOG_JOIN: proglog-node:8400
+      # The ports are published only on loopback. Set up an access file or TLS before you change that.
+      PROGLOG_ALLOW_UNAUTHENTICATED: "true"
+      # The public name of a proxy in front of the gateway, if the shell or the file .env sets it.
+      PROGLOG_ALLOW_HOST:
       # For Client and the proglog command. The gateway passes each connection to a node.
       # To turn this port off, put PROGLOG_RPC_PROXY_ADDR= into the file .env.
       PROGLOG_RPC_PROXY_ADDR: "${PROGLOG_RPC_PROXY_ADDR-[::]:8400}"

@@ -44,13 +44,15 @@ RUN chmod 755 /app/bin/proglog.js /app/bin/proglog-node.js \
     && ln -s /app/bin/proglog-node.js /usr/local/bin/proglog-node
 # A new volume gets the owner of the directory where it's mounted. Compose mounts one at /slots.
 RUN mkdir -m 700 /data /slots && chown 1000:1000 /data /slots
-# A node listens on all addresses, of IPv6 and IPv4, and tells others the container's own. Node.js
-# has four threads for disk and DNS calls by default, and reads get half of them.
+# A node listens on all addresses, of IPv6 and IPv4, and tells others the container's own. So it
+# needs an access file, TLS or PROGLOG_ALLOW_UNAUTHENTICATED=true. Node.js has four threads for disk
+# and DNS calls by default, and reads get half of them.
 ENV NODE_ENV=production \
     UV_THREADPOOL_SIZE=16 \
     PROGLOG_DATA_DIR=/data \
     PROGLOG_HTTP_ADDR=[::]:5000 \
-    PROGLOG_RPC_ADDR=[::]:8400
+    PROGLOG_RPC_ADDR=[::]:8400 \
+    PROGLOG_PROBE_ADDR=127.0.0.1:5099
 WORKDIR /data
 USER 1000:1000
 VOLUME /data

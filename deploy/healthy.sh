@@ -2,7 +2,7 @@
 # The image's health check: exits with 0 if the container's node or gateway is ready, otherwise
 # with 1. It does what healthy.js does, but starting Node.js every few seconds would take more
 # processor time than an idle node.
-address=${PROGLOG_HTTP_ADDR:-:5000}
+address=${PROGLOG_PROBE_ADDR:-${PROGLOG_HTTP_ADDR:-:5000}}
 host=${address%:*}
 host=${host//[][]/}
 case $host in "" | 0.0.0.0 | ::) host=127.0.0.1 ;; esac

@@ -39,10 +39,13 @@ extraVolumes: []
 extraVolumeMounts: []
 
 # Name of a Secret with the access file of the nodes under the key access.yaml, and a token that may
-# read under the key token (docs/operate/security.md). Without it, everyone who can reach the ports may do
-# anything. All its keys are files in /access, so an issuer's jwks can name one. Changes apply without
-# a restart.
+# read under the key token (docs/operate/security.md). All its keys are files in /access, so an issuer's
+# jwks can name one. Changes apply without a restart.
 accessSecret: ""
+
+# The chart needs accessSecret, required TLS, or true here. With true and neither of the others,
+# everyone who can reach the ports may do anything. Add the name of an Ingress to options.allowHost.
+allowUnauthenticated: false
 
 # TLS on all ports of the nodes and gateways.
 tls:

@@ -239,8 +239,14 @@ describe("the image", () => {
     expect(JSON.parse(output)).toEqual([1000, false, false, true]);
   });
 
+  test("doesn't start a node that anybody could use, unless it's told to", async () => {
+    const run = running().docker(["run", "--rm", "proglog"]);
+    await expect(run).rejects.toThrow("--allow-unauthenticated");
+  });
+
   test("runs a single node, which stops when asked to", async () => {
-    const id = await running().docker(["run", "--detach", "--read-only", "proglog"]);
+    const open = ["--env", "PROGLOG_ALLOW_UNAUTHENTICATED=true"];
+    const id = await running().docker(["run", "--detach", "--read-only", ...open, "proglog"]);
     const address = await running().docker([
       ...["inspect", "--format", "{{.NetworkSettings.IPAddress}}", id],
     ]);
@@ -404,6 +410,21 @@ describe("docker-compose", () => {
       return lines.length === 1 ? lines[0] : undefined;
     });
     expect(listed).toContain(`node ${idsOf(after).join()}, cluster ${clusterId}`);
+  });
+
+  test("scales to 3, 5, 1 and 3, and goes through down and up, without a refusal", async () => {
+    const { clusterId } = await clusterStatus(gatewayUrl);
+    for (const step of [3, 5, 1, 3, "down"] as const) {
+      if (step === "down") await project.compose("down");
+      const count = step === "down" ? 3 : step;
+      await project.scale(count);
+      expect((await untilMembers(count, count)).clusterId).toBe(clusterId);
+      await append(10, `after ${step}`);
+      const logs = await project.compose("logs", "--no-color");
+      expect(logs).not.toMatch(/--join leads|allow-unauthenticated|There is no option/);
+    }
+    await project.untilHealthy();
+    await untilAllHoldAll();
   });
 
   test.each([1, 7])("forms one cluster of %i nodes at its first start", async (count) => {

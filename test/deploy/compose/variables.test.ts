@@ -59,7 +59,11 @@ test("the nodes get the options and the credentials of a bucket, and the gateway
   const given = Object.fromEntries(names.map((name) => [name, `${name} value`]));
   const [node, gateway] = variablesWith(given);
   expect(node).toMatchObject(given);
-  expect(Object.keys(gateway ?? {})).toEqual(["PROGLOG_JOIN", "PROGLOG_RPC_PROXY_ADDR"]);
+  expect(Object.keys(gateway ?? {})).toEqual([
+    "PROGLOG_ALLOW_UNAUTHENTICATED",
+    "PROGLOG_JOIN",
+    "PROGLOG_RPC_PROXY_ADDR",
+  ]);
 });
 
 test("an empty variable turns the gateway's gRPC port off", () => {

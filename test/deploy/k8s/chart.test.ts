@@ -7,11 +7,12 @@ import { join } from "node:path";
 
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 
-import { environmentNameOf, optionKeys } from "../../../src/agent/options/options.js";
+import { environmentNameOf, optionKeys, parseOption } from "../../../src/agent/options/options.js";
+import { hostRefusal } from "../../../src/http/request/allowed-hosts.js";
 import { read } from "../../repo/tidy/tree.js";
 import { skipWithout } from "../../support/needs.js";
 import { alertRules } from "../monitoring/alerts.js";
-import { chartDirectory, helm, render, valueFlags } from "./helm.js";
+import { chartDirectory, helm, open, render, valueFlags } from "./helm.js";
 import { allOf, oneOf, selects, statefulSetOf } from "./manifests.js";
 import type {
   BudgetSpec,
@@ -205,7 +206,7 @@ function environmentOf(container: Container | undefined): Record<string, string 
 
 describe.each(Object.keys(valueSets))("rendered with %s", (name) => {
   test("passes helm's own strict lint", async () => {
-    const flags = valueFlags(valueSets[name] ?? {});
+    const flags = valueFlags({ ...open, ...valueSets[name] });
     const { code, output } = await helm("lint", "--strict", chartDirectory, ...flags);
     expect([code, output]).toEqual([0, expect.stringContaining("0 chart(s) failed")]);
   });
@@ -746,7 +747,7 @@ describe("TLS", () => {
   });
 
   test("explains after an install how to reach the nodes", async () => {
-    const flags = valueFlags({ "tls.secretName": "certificate", "tls.mode": "accept" });
+    const flags = valueFlags({ ...open, "tls.secretName": "certificate", "tls.mode": "accept" });
     const words = ["install", "log", chartDirectory, "--dry-run=client", ...flags];
     const { output } = await helm(...words);
     const notes = output.slice(output.indexOf("NOTES:"));
@@ -850,12 +851,48 @@ describe("the chart", () => {
   });
 
   test("explains after an install how to write, read and scale down", async () => {
-    const words = ["install", "log", chartDirectory, "--dry-run=client"];
+    const words = ["install", "log", chartDirectory, "--dry-run=client", ...valueFlags(open)];
     const { code, output } = await helm(...words);
     expect(code).toBe(0);
     const notes = output.slice(output.indexOf("NOTES:"));
     expect(notes).toContain("port-forward service/log-proglog 5000:5000");
     expect(notes).toContain("members remove log-proglog-2");
     expect(notes).toContain("See tls, accessSecret and networkPolicy");
+  });
+});
+
+describe("a release without access settings", () => {
+  const closed = { allowUnauthenticated: false };
+  const nodeOf = async (values: Readonly<Record<string, unknown>>) =>
+    environmentOf(statefulSetOf(await render("log", values)).template.spec.containers[0]);
+
+  test.each([
+    {},
+    { "networkPolicy.enabled": true },
+    { "tls.secretName": "a", "tls.mode": "accept" },
+  ])("is refused with %j", async (values) => {
+    await expect(render("log", { ...closed, ...values })).rejects.toThrow("allowUnauthenticated");
+  });
+
+  test.each([{ accessSecret: "a" }, { "tls.secretName": "a" }])(
+    "isn't one with %j",
+    async (values) => {
+      expect(await nodeOf({ ...closed, ...values })).not.toHaveProperty(
+        "PROGLOG_ALLOW_UNAUTHENTICATED",
+      );
+    },
+  );
+
+  test("answers to the names of its Services and pods, and to the allowed ones", async () => {
+    const env = await nodeOf({ clusterDomain: "k8s.example", "options.allowHost": "a.example" });
+    expect(env["PROGLOG_ALLOW_UNAUTHENTICATED"]).toBe("true");
+    const allowed = parseOption("allowHost", env["PROGLOG_ALLOW_HOST"], "allowHost");
+    const own = [
+      "log-proglog",
+      "log-proglog-gateway",
+      "log-proglog-0.log-proglog-headless",
+    ].flatMap((name) => [`${name}.default`, `${name}.default.svc.k8s.example`]);
+    const names = [...own, "log-proglog-0.log-proglog-headless", "a.example", "b.example"];
+    expect(names.filter((name) => hostRefusal(name, allowed) !== undefined)).toEqual(["b.example"]);
   });
 });

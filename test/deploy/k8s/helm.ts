@@ -17,6 +17,9 @@ export async function helm(...words: readonly string[]): Promise<Result> {
   return run("helm", words, { env: { KUBECONFIG: "/nonexistent" } });
 }
 
+/** Most tests use a release without access settings. */
+export const open = { allowUnauthenticated: true };
+
 /** Values as flags. They are written as JSON, so that helm doesn't take a string for a number. */
 export function valueFlags(values: Readonly<Record<string, unknown>>): string[] {
   return Object.entries(values).flatMap(([path, value]) => [
@@ -36,7 +39,14 @@ export async function render(
   { chart = chartDirectory, flags = [] as readonly string[] } = {},
 ): Promise<Manifest[]> {
   const where = ["--namespace", "default", "--kube-version", version];
-  const words = ["template", release, chart, ...where, ...flags, ...valueFlags(values)];
+  const words = [
+    "template",
+    release,
+    chart,
+    ...where,
+    ...flags,
+    ...valueFlags({ ...open, ...values }),
+  ];
   const { code, output, complaint } = await helm(...words);
   if (code !== 0) throw new Error(`helm ${words.join(" ")}: ${complaint}`);
   return parseAllDocuments(output).flatMap((document) => {

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { until } from "../../support/cluster/poll.js";
 import { callApi, writeConfig } from "./api-server.js";
 import type { Access } from "./api-server.js";
-import { chartDirectory, valueFlags } from "./helm.js";
+import { chartDirectory, open, valueFlags } from "./helm.js";
 import type { StatefulSetSpec, StatefulSetStatus, Stored } from "./manifests.js";
 import { run } from "./programs.js";
 import { starterVariable } from "./setup.js";
@@ -92,7 +92,9 @@ export class Namespace {
   }
 
   async install(values: Values = {}, chart = chartDirectory): Promise<string> {
-    return this.run(["helm", "install", "log", chart, ...valueFlags(values)]);
+    // Older charts don't know the value, and are open without it.
+    const all = chart === chartDirectory ? { ...open, ...values } : values;
+    return this.run(["helm", "install", "log", chart, ...valueFlags(all)]);
   }
 
   /** Upgrades with `--reuse-values`. */

@@ -129,6 +129,8 @@ export class Pod implements RunningPod {
   readonly #container: Container;
   #address = "";
   #url = "";
+  /** The URLs of the ports that probes may name. */
+  readonly #portUrls = new Map<string | number, string>();
   #isReady = false;
   #phase = "Running";
   /** Aborted when the pod is deleted or lost. Ends the pause before the next probe. */
@@ -241,8 +243,11 @@ export class Pod implements RunningPod {
     await engine.docker([...words, ...idle]);
     const place = `{{(index .NetworkSettings.Networks "${network}").IPAddress}}`;
     this.#address = await engine.docker(["inspect", "--format", place, this.#sandbox]);
-    const port = this.#container.ports?.find(({ name }) => name === "http")?.containerPort;
-    if (port !== undefined) this.#url = await engine.reach(this.#address, port);
+    for (const { name, containerPort } of this.#container.ports ?? []) {
+      if (name !== "http" && name !== "probe") continue;
+      this.#portUrls.set(name, await engine.reach(this.#address, containerPort));
+    }
+    this.#url = this.#portUrls.get("http") ?? "";
   }
 
   async #run(container: Container, how: readonly string[]): Promise<string> {
@@ -320,7 +325,7 @@ export class Pod implements RunningPod {
   async #passes({ httpGet, timeoutSeconds }: Probe): Promise<boolean> {
     try {
       const options = { timeoutMs: timeoutSeconds * 1000, follow: false };
-      const { status } = await ask(`${this.#url}${httpGet.path}`, options);
+      const { status } = await ask(`${this.#portUrls.get(httpGet.port)}${httpGet.path}`, options);
       return status >= 200 && status < 400;
     } catch {
       return false;

@@ -10,7 +10,7 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { until } from "../../support/cluster/poll.js";
 import { skipWithout } from "../../support/needs.js";
 import { EmptyRelease } from "./empty-release.js";
-import { chartDirectory } from "./helm.js";
+import { chartDirectory, open, valueFlags } from "./helm.js";
 import type { StoredPod } from "./manifests.js";
 import { setName } from "./namespace.js";
 import { whyNoKubernetes } from "./programs.js";
@@ -56,6 +56,17 @@ test("the last release upgrades with its values, keeps its volumes, and can go b
   expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.12.0"));
 });
 
+test("an open release of the last chart upgrades only with allowUnauthenticated", async () => {
+  const release = await installed({ "gateway.enabled": true }, lastChart);
+  const { namespace } = release;
+  const before = await release.ids();
+  await expect(namespace.upgrade(next)).rejects.toThrow("allowUnauthenticated");
+  expect(await release.ids()).toEqual(before);
+  await namespace.upgrade({ ...next, ...open });
+  await namespace.untilRolledOut();
+  expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));
+});
+
 describe("an older release", () => {
   /** Installs a chart with the version and the values of the first one, which wrote no annotations. */
   async function installedFirst(values: Readonly<Record<string, unknown>>): Promise<EmptyRelease> {
@@ -94,7 +105,7 @@ describe("an older release", () => {
 
   test("isn't told to scale to 0 if that would delete its volumes", async () => {
     const { namespace } = await installedFirst({ "persistence.retention.whenScaled": "Delete" });
-    const refusal = String(await namespace.upgrade(next).catch(String));
+    const refusal = String(await namespace.upgrade({ ...next, ...open }).catch(String));
     expect(refusal).toContain("would delete every volume");
     expect(refusal).not.toContain("--replicas=0");
   });
@@ -142,7 +153,7 @@ describe("scaling", () => {
     const { namespace } = release;
     await namespace.kubectl("scale", set, "--replicas=5");
     await namespace.untilRolledOut();
-    await namespace.run(["helm", "upgrade", "log", chartDirectory]);
+    await namespace.run(["helm", "upgrade", "log", chartDirectory, ...valueFlags(open)]);
     await namespace.untilRolledOut();
     expect(await namespace.upgrade(next)).toContain("scaled to 5 by hand");
     await namespace.untilRolledOut();

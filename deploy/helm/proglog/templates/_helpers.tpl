@@ -89,10 +89,10 @@ An option as an environment variable. Large numbers are written out: 10000000, n
 
 {{/*
 `options` as environment variables. The tags are left out, because formation.mjs adds each node's
-zone to them.
+zone to them. "proglog.accessEnv" sets allowHost.
 */}}
 {{- define "proglog.optionsEnv" -}}
-{{- $options := omit (default dict .Values.options) "tag" }}
+{{- $options := omit (default dict .Values.options) "tag" "allowHost" }}
 {{- with .Values.leaderZone }}{{ $_ := set $options "leaderZone" . }}{{ end }}
 {{- range $key, $value := $options }}
 {{ include "proglog.optionEnv" (list $key $value) }}
@@ -139,11 +139,30 @@ true
 {{- end -}}
 {{- end -}}
 
-{{/* Path of the access file, if there is one. */}}
+{{/*
+Path of the access file. A release without one and without required TLS is open to everyone, and
+answers only to the names of its Services and pods.
+*/}}
 {{- define "proglog.accessEnv" -}}
 {{- if .Values.accessSecret }}
 - name: PROGLOG_ACCESS_FILE
   value: /access/access.yaml
+{{- else if not (include "proglog.requiresTls" .) }}
+{{- if not .Values.allowUnauthenticated }}
+{{- fail "Everyone who can reach the pods could read and delete all records. Set accessSecret, or require TLS with tls.secretName or tls.issuerRef. If you trust the whole network, set allowUnauthenticated: true" }}
+{{- end }}
+{{- $name := include "proglog.fullname" . }}
+{{- $headless := include "proglog.headless" . }}
+{{- $hosts := list }}
+{{- range list $name (printf "%s-gateway" $name) $headless (printf "*.%s" $headless) }}
+{{- $short := printf "%s.%s" . $.Release.Namespace }}
+{{- $hosts = concat $hosts (list $short (printf "%s.svc.%s" $short (trimSuffix "." $.Values.clusterDomain))) }}
+{{- end }}
+{{- $hosts = concat $hosts (list (printf "*.%s" $headless) (default dict .Values.options).allowHost) (default list (default dict .Values.tls).dnsNames) }}
+- name: PROGLOG_ALLOW_UNAUTHENTICATED
+  value: "true"
+- name: PROGLOG_ALLOW_HOST
+  value: {{ compact $hosts | join "," | quote }}
 {{- end }}
 {{- end -}}
 
@@ -250,18 +269,18 @@ hangs doesn't get the time that a node may wait for other voters.
 startupProbe:
   httpGet:
     path: /livez
-    port: http
+    port: probe
   terminationGracePeriodSeconds: {{ include "proglog.gracePeriod" . }}
   {{- toYaml .Values.probes.startup | nindent 2 }}
 livenessProbe:
   httpGet:
     path: /livez
-    port: http
+    port: probe
   terminationGracePeriodSeconds: {{ include "proglog.gracePeriod" . }}
   {{- toYaml .Values.probes.liveness | nindent 2 }}
 readinessProbe:
   httpGet:
     path: /readyz
-    port: http
+    port: probe
   {{- toYaml .Values.probes.readiness | nindent 2 }}
 {{- end -}}

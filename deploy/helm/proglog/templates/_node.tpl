@@ -80,6 +80,8 @@ spec:
           value: $(POD_NAME).{{ include "proglog.domain" . }}:8400
         - name: PROGLOG_HTTP_ADDR
           value: "[::]:5000"
+        - name: PROGLOG_PROBE_ADDR
+          value: "[::]:5099"
         - name: PROGLOG_RPC_ADDR
           value: "[::]:8400"
         {{- if include "proglog.hasKafka" . }}
@@ -111,6 +113,8 @@ spec:
           containerPort: 5000
         - name: grpc
           containerPort: 8400
+        - name: probe
+          containerPort: 5099
         {{- if include "proglog.hasKafka" . }}
         - name: kafka
           containerPort: 9092

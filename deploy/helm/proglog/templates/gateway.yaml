@@ -32,6 +32,8 @@ spec:
             {{- include "proglog.identityEnv" . | nindent 12 }}
             - name: PROGLOG_HTTP_ADDR
               value: "[::]:5000"
+            - name: PROGLOG_PROBE_ADDR
+              value: "[::]:5099"
             {{- include "proglog.accessEnv" . | trim | nindent 12 }}
             {{- include "proglog.tlsEnv" . | trim | nindent 12 }}
             # A gateway ignores the options that only nodes have.
@@ -40,6 +42,8 @@ spec:
           ports:
             - name: http
               containerPort: 5000
+            - name: probe
+              containerPort: 5099
           {{- include "proglog.probes" . | nindent 10 }}
           lifecycle:
             preStop:
