@@ -41,8 +41,7 @@ Examples:
 $ proglog-node                          One node, with data in ./proglog-data
 $ proglog-node cluster --nodes 3        Three nodes on this machine
 $ proglog-node gateway --join a:8400    One address for a whole cluster
-$ proglog-node --http-addr 0.0.0.0:5000 --rpc-addr 0.0.0.0:8400 --join a:8400 \\
-    --access-file access.yaml
+$ proglog-node --rpc-addr 0.0.0.0:8400 --join a:8400 --access-file access.yaml
 
 Usage: proglog-node [command] [options]`;
 

@@ -262,8 +262,9 @@ export class HttpServer {
   }
 
   /**
-   * Serves /livez and /readyz on a second port too, without TLS. Node.js accepts only one connection
-   * of a port in each turn of the event loop, so in a flood, a probe would wait behind thousands.
+   * Serves /livez and /readyz on a second port too, without TLS. Node.js accepts only one
+   * connection of a port in each turn of the event loop, so in a flood, a probe would wait behind
+   * thousands.
    *
    * @throws The errors of `listen`.
    */

@@ -83,8 +83,8 @@ export class JoinCheck {
     if (mustStop()) {
       this.#failure ??= new Error(
         `${reason} This node is the only member of its own cluster, so no other node would get ` +
-          "its records. To make it join, give it an empty --data-dir, and no --bootstrap. To keep " +
-          "its records, start it without --join.",
+          "its records. To make it join, give it an empty --data-dir, and no --bootstrap. " +
+          "To keep its records, start it without --join.",
       );
       onFailed(this.#failure);
     } else if (!this.#reported.includes(address)) {

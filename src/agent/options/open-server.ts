@@ -1,6 +1,6 @@
 /**
- * The rules for an open server: a node or a gateway that has no access file and doesn't require TLS.
- * Every caller of such a server may do anything, so it serves only those whom its operator meant
+ * The rules for an open server: a node or a gateway without an access file or required TLS. Every
+ * caller of such a server may do anything, so it serves only those whom its operator meant
  * (ADR-0124).
  */
 import { BlockList, isIP } from "node:net";
@@ -34,9 +34,10 @@ export function refuseExposure(
     const address = options[key];
     if (address === undefined || isLoopback(hostOf(address))) continue;
     throw new UsageError(
-      `${nameOf(key)} ${address} isn't a loopback address, so anybody who can reach it could read ` +
-        `and delete all records. Set ${nameOf("accessFile")}, or require TLS with ` +
-        `${nameOf("tlsCert")}. If you trust the whole network, set ${nameOf("allowUnauthenticated")}.`,
+      `${nameOf(key)} ${address} isn't a loopback address, so anybody who can reach it could ` +
+        `read and delete all records. Set ${nameOf("accessFile")}, or require TLS with ` +
+        `${nameOf("tlsCert")}. If you trust the whole network, ` +
+        `set ${nameOf("allowUnauthenticated")}.`,
     );
   }
 }

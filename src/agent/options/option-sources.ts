@@ -2,8 +2,8 @@
  * Finds the value of each option: in the flags, then in the environment, then in the options file.
  *
  * The caller passes in all three sources, so nothing here depends on the process. An unknown flag
- * or file key is an error. So is a misspelt variable. Any other unknown `PROGLOG_` variable is only a
- * warning, because other programs set variables too.
+ * or file key is an error. So is a misspelt variable. Any other unknown `PROGLOG_` variable is
+ * only a warning, because other programs set variables too.
  */
 import { isPemText, mayHoldSecret } from "../../common/text/secret-text.js";
 import { listedIn } from "../../observability/trace-settings.js";

@@ -179,7 +179,7 @@ const security = {
   },
   allowUnauthenticated: {
     kind: "boolean",
-    help: "Listen beyond loopback without an access file or required TLS. Anybody there is an admin.",
+    help: "Listen beyond loopback without an access file or required TLS, open to everybody.",
     default: false,
     isForGateways: true,
   },

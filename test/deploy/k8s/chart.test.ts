@@ -826,7 +826,7 @@ describe("values", () => {
     // Each pod has a volume of its own, so pods need no slots.
     const slots = ["slotsDir"];
     // gRPC clients use the nodes' Service.
-    const proxy = ["rpcProxyAddr"];
+    const proxy = ["rpcProxyAddr", "probeAddr", "allowUnauthenticated"];
     const own = new Set([ours, more, kafka, formation, stopping, tls, slots, proxy].flat());
     expect(Object.keys(schema.properties.options.properties).sort()).toEqual(
       optionKeys.filter((key) => !own.has(key)).sort(),

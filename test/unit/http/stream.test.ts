@@ -475,7 +475,7 @@ test.each([
   ["to=2", "1", 204],
   ["to=3", "2", 204],
   ["to=9", "2", 200],
-  ["to=2099-01-01T00:00:00Z", "2", 200],
+  ["to=timestamp:2099-01-01T00:00:00Z", "2", 200],
   ["follow=false", "2", 200],
 ])("an event stream with %s answers a reconnect after %s with %i", async (query, id, status) => {
   const gateway = await startGateway();

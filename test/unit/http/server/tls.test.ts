@@ -1,6 +1,8 @@
 /** The gateway with TLS: which callers it accepts, and what it tells the others. */
+import { once } from "node:events";
 import { Agent, request } from "node:https";
 import type { RequestOptions } from "node:https";
+import { connect } from "node:tls";
 
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 
@@ -9,7 +11,7 @@ import { Access } from "../../../../src/security/access.js";
 import { TlsFiles } from "../../../../src/wire/tls/tls-files.js";
 import { TestAuthority } from "../../../support/security/certificates.js";
 import type { TlsParts } from "../../../support/security/certificates.js";
-import { call, expectProblem, RawClient, startGateway } from "../harness.js";
+import { call, eventually, expectProblem, RawClient, startGateway } from "../harness.js";
 import type { Gateway } from "../harness.js";
 import { MemoryNode } from "../memory-services.js";
 
@@ -136,4 +138,36 @@ test("closing doesn't wait for idle connections, nor for unfinished handshakes",
   await gateway.gateway.close();
   expect(gateway.warnings).not.toContain("http-close-cut-connections");
   await Promise.all([stuck.closed(), silent.closed()]);
+});
+
+const whole = "POST /Data?body=raw HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\na";
+
+async function connectSecurely({ port }: Gateway) {
+  const socket = connect({
+    ...client,
+    ca: node.ca,
+    host: "127.0.0.1",
+    servername: "localhost",
+    port,
+  });
+  await once(socket, "secureConnect");
+  return socket;
+}
+
+test("a sender that has closed its side gets its answer, with and without TLS", async () => {
+  const gateway = await startSecured(false);
+  const plain = new RawClient(gateway.port);
+  plain.socket.end(whole);
+  expect(await plain.closed()).toMatch(/^HTTP\/1.1 201/);
+  const secure = (await connectSecurely(gateway)).end(whole);
+  expect((await secure.toArray()).join("")).toMatch(/^HTTP\/1.1 201/);
+});
+
+test("appends are stored although their senders close the connection at once", async () => {
+  const gateway = await startSecured();
+  for (let nth = 0; nth < 10; nth += 1) {
+    const socket = await connectSecurely(gateway);
+    socket.write(whole, () => socket.destroy());
+  }
+  await eventually(() => gateway.node.records.length === 10, "all records");
 });
