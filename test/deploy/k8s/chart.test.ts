@@ -820,13 +820,13 @@ describe("values", () => {
     const formation = ["formation", "formationSettleMs"];
     // A rolling update stops pods that will return, so they must not leave the cluster.
     const stopping = ["leaveOnTerminate"];
-    const more = ["advertiseRpcAddr", "join", "bootstrap", "config", "accessFile"];
-    const tls = ["tls", "tlsCert", "tlsKey", "tlsCa"];
+    const more = ["advertiseRpcAddr", "join", "bootstrap", "config", "accessFile", "probeAddr"];
+    const tls = ["tls", "tlsCert", "tlsKey", "tlsCa", "allowUnauthenticated"];
     const kafka = ["kafkaAddr", "advertiseKafkaAddr"];
     // Each pod has a volume of its own, so pods need no slots.
     const slots = ["slotsDir"];
     // gRPC clients use the nodes' Service.
-    const proxy = ["rpcProxyAddr", "probeAddr", "allowUnauthenticated"];
+    const proxy = ["rpcProxyAddr"];
     const own = new Set([ours, more, kafka, formation, stopping, tls, slots, proxy].flat());
     expect(Object.keys(schema.properties.options.properties).sort()).toEqual(
       optionKeys.filter((key) => !own.has(key)).sort(),

@@ -87,6 +87,8 @@ test("a parent chart can have it several times, turn it off, and name a registry
     global: { imageRegistry: "mirror.example", imagePullSecrets: ["pull"] },
     "auditLog.image": { repository: "own.example/proglog", tag: "a", digest },
     "orders.image.tag": "b",
+    "orders.allowUnauthenticated": true,
+    "auditLog.accessSecret": "tokens",
     "unused.enabled": false,
   };
   const manifests = await render("shop", values, undefined, { chart });
