@@ -1,5 +1,5 @@
 /**
- * Checks that the addresses of `--join` lead to this node's own cluster (ADR-0124).
+ * Checks that the addresses of `--join` lead to this node's own cluster (ADR-0125).
  *
  * A node that has once run alone has a cluster of its own, and so has each copy of its directory.
  * Such a node needs nobody's vote, so it would acknowledge appends that no other node gets.

@@ -1,7 +1,7 @@
 /**
  * The rules for an open server: a node or a gateway without an access file or required TLS. Every
  * caller of such a server may do anything, so it serves only those whom its operator meant
- * (ADR-0124).
+ * (ADR-0125).
  */
 import { BlockList, isIP } from "node:net";
 import { hostname } from "node:os";

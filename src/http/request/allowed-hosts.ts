@@ -1,5 +1,5 @@
 /**
- * Keeps web pages of strangers away from an open server (ADR-0124).
+ * Keeps web pages of strangers away from an open server (ADR-0125).
  *
  * The owner of a DNS name can point it at this server after a browser has loaded their page (DNS
  * rebinding). The browser then treats the server as the page's own origin. Only the header Host
