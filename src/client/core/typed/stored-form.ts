@@ -73,7 +73,8 @@ function isOmitted(part: unknown): boolean {
 function mayHideData(value: unknown): boolean {
   if (!isObject(value)) return typeof value === "function";
   if (Array.isArray(value)) return value.some(mayHideData);
-  if (!isPlain(value)) return !(value instanceof Date);
+  if (value instanceof Date) return false;
+  if (!isPlain(value)) return true;
   for (const name in value) if (mayHideData(value[name])) return true;
   return false;
 }

@@ -20,7 +20,7 @@ async function salesWorld(nodes = 1) {
       got: [] as number[],
       failure: undefined as ProglogError | undefined,
     };
-    const records = client.log("sales").consume({ cursor: "billing", follow: true, ...options });
+    const records = client.log("sales").consume({ ...options, cursor: "billing", follow: true });
     void (async () => {
       for await (const record of records) {
         consumer.got.push(record.offset);

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, onTestFinished } from "vitest";
 
 import { HttpClient } from "../../../../src/client/http.js";
 import { startNode } from "../../../../src/index.js";
-import type { Client, RunningNode } from "../../../../src/index.js";
+import type { Client } from "../../../../src/index.js";
 import { TestCluster } from "../../../../src/testing/test-cluster.js";
 
 export async function simulated(nodes = 1) {
@@ -23,7 +23,7 @@ export const clientKinds = ["Client", "HttpClient"] as const;
 /** Starts a node for the tests of a file. Both clients get the type of `Client`. */
 export function realNode() {
   let directory: string;
-  let node: RunningNode;
+  let node: Awaited<ReturnType<typeof startNode>>;
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), "proglog-defaults-"));
     node = await startNode({ dataDir: directory, httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" });
