@@ -32,12 +32,12 @@ test("set takes a time, the start, the end and a count", async () => {
   expect(printed).toEqual(["20", "10", "10", "17", "0"]);
 });
 
-test("set says why nothing has changed, and that a plain consumer doesn't skip", async () => {
+test("set says why nothing has changed", async () => {
   const { log, produce, run } = await start();
   await produce(10);
   await log.setCursor("trips", 5);
   expect((await run("cursors set trips -1h")).complaints.join()).toContain("Add --reset");
-  expect((await run("cursors set trips latest")).complaints.join()).toContain("restart it");
+  expect((await run("cursors set trips latest")).complaints).toEqual([]);
   expect((await run("cursors set trips latest")).complaints.join()).toContain("already there");
 });
 
