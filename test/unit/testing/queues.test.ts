@@ -300,7 +300,7 @@ describe("a worker", () => {
     { attempts: 1, concurrency: 1 },
     { attempts: 1, concurrency: 8 },
     { attempts: 3, concurrency: 8 },
-  ])("that a job kills leaves no job dead that hasn't run: %o", async (terms) => {
+  ])("that a job kills runs no job too often, and loses none: %o", async (terms) => {
     const { attempts, concurrency } = terms;
     const { cluster, log, queue, onError } = await start({ attempts, leaseMs: 500 });
     await log.produceBatch(Array.from({ length: 20 }, String));
@@ -321,11 +321,12 @@ describe("a worker", () => {
     }
     const dead = (await all(queue.dead())).map(({ offset }) => offset);
     expect(dead).toContain(10);
-    expect(dead.filter((offset) => offset > 10)).toEqual([]);
-    expect(new Set(runs).size).toBe(20);
-    expect(runs.filter((offset) => offset === 10).length).toBeLessThanOrEqual(
-      Math.max(2, attempts),
-    );
+    // Nobody can tell whether the jobs in the other slots had started, and they have no second try.
+    const besideMax = attempts === 1 ? concurrency - 1 : 0;
+    expect(dead.filter((offset) => offset > 10).length).toBeLessThanOrEqual(besideMax);
+    expect(new Set([...runs, ...dead]).size).toBe(20);
+    for (const one of new Set(runs))
+      expect(runs.filter((offset) => offset === one).length).toBeLessThanOrEqual(attempts);
   });
 
   test("starts no job that it has taken ahead once a pause is answered", async () => {

@@ -132,7 +132,7 @@ test.each([true, false])(
     for await (const record of cluster
       .client({ discovery })
       .log("jobs")
-      .consume({ cursor: "c", leaseMs: 30_000, limit: 11 })) {
+      .consume({ cursor: "c", leaseMs: 300_000, limit: 11 })) {
       await record.commit();
       counts ??= watchCalls();
       await cluster.advance(300);

@@ -22,6 +22,8 @@ describe.each(clientKinds)("over %s, a worker that is cut off from the leader", 
       const world = new CursorWorld();
       world.troubles.push(...troubles);
       const { clock } = world;
+      // Renewals are due at multiples of their interval.
+      await clock.advance(renewMs - (clock.now() % renewMs));
       const startMs = clock.now();
       const until = async (ms: number): Promise<void> => clock.advance(startMs + ms - clock.now());
       const worker = world.worker(kind);

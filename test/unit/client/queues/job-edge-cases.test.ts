@@ -62,7 +62,7 @@ test("two queues that share a log for results each find their own", async () => 
   const results = client.log("results", keyed);
   await log.produce("x", { key: "ada" });
   for (const name of ["one", "other"]) {
-    const queue = log.queue(name, { results });
+    const queue = log.queue(name, { results, from: "earliest" });
     queue.work(() => name);
     expect((await queue.result(0, wait)).record?.text()).toBe(name);
   }

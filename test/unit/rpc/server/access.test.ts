@@ -62,7 +62,7 @@ test("an admin of only some logs may look at the cluster, but not change it", as
     ).catch((error: unknown) => fromServiceError(error).code);
     if (code !== "permission-denied") allowed.push(name);
   }
-  expect(allowed.sort()).toEqual(["explain", "getStatus", "identify"]);
+  expect(allowed.sort()).toEqual(["getStatus", "identify"]);
 });
 
 test.each(methods.map(({ path }) => path))("%s needs its right", async (path) => {
