@@ -581,6 +581,21 @@ test("a node that has just become leader again refuses a reader that has lost it
   await expect(renewal).rejects.toMatchObject({ code: "cursor-taken", fields: { holder: "two" } });
 });
 
+test("two renewals at once both resume a claim that has just lapsed", async () => {
+  const [node] = await cluster(1);
+  if (node === undefined) throw new Error("there is a node");
+  const { cursors, clock } = node;
+  await cursors.change({ ...billing, type: "put", offset: 0 });
+  const claim = { ...billing, type: "claim", holder: "one", leaseMs: 1000 } as const;
+  const { epoch } = await cursors.change(claim);
+  clock.advance(1000);
+  clock.advance(1);
+  await until(() => net.replica("n1").state.cursors.rows()[0]?.isLapsed);
+  const renew = async () => cursors.change({ ...claim, epoch });
+  const held = { holder: "one", epoch };
+  expect(await Promise.all([renew(), renew()])).toMatchObject([held, held]);
+});
+
 test("a node that is behind finds a cursor where it stands now", async () => {
   const [first, second] = await cluster(3);
   if (first === undefined || second === undefined) throw new Error("there are three nodes");
