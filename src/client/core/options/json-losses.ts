@@ -25,8 +25,12 @@ const kinds: Readonly<Record<string, readonly [what: string, remedy: string]>> =
 };
 const keptKinds: ReadonlySet<string> = new Set(["Object", "String", "Number", "Boolean"]);
 
-/** Returns the first loss. The value must have no cycle. */
-export function lossIn(value: unknown): Loss | undefined {
+/**
+ * Returns the first loss. The value must have no cycle.
+ *
+ * @param key The value's name or index in its parent, which `toJSON` gets.
+ */
+export function lossIn(value: unknown, key: string | number = ""): Loss | undefined {
   if (typeof value === "number" && !Number.isFinite(value))
     return lossOf(`${value}`, "Check the calculation, or store null.");
   if (typeof value !== "object" || value === null) return undefined;
@@ -37,14 +41,14 @@ export function lossIn(value: unknown): Loss | undefined {
       ? lossOf("an invalid Date", "Check its input.")
       : undefined;
   if (ArrayBuffer.isView(value)) return undefined;
-  const shown: unknown = toJSON.call(value);
+  const shown: unknown = toJSON.call(value, String(key));
   return typeof shown === "object" && shown !== null ? lossInside(shown) : lossIn(shown);
 }
 
 function lossInside(value: object): Loss | undefined {
   if (Array.isArray(value)) {
     for (let nth = 0; nth < value.length; nth += 1) {
-      const loss = typeof value[nth] === "string" ? undefined : lossIn(value[nth]);
+      const loss = typeof value[nth] === "string" ? undefined : lossIn(value[nth], nth);
       if (loss !== undefined) return at(nth, loss);
     }
     return undefined;
@@ -56,7 +60,9 @@ function lossInside(value: object): Loss | undefined {
     const part = fields[name];
     if (typeof part === "string") continue;
     if (typeof part === "function" && name === "then") return missingAwait();
-    const loss = lossIn(part);
+    // JSON leaves out an inherited field, so that may have a cycle.
+    if (typeof part === "object" && !Object.hasOwn(fields, name)) continue;
+    const loss = lossIn(part, name);
     if (loss !== undefined && Object.hasOwn(fields, name)) return at(name, loss);
   }
   return undefined;

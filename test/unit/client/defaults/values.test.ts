@@ -37,6 +37,16 @@ test("json() keeps dates, toJSON, undefined fields and instances of classes", ()
   expect(json(value).text).toBe(JSON.stringify(value));
 });
 
+test("json() ignores inherited fields, and gives toJSON its key", () => {
+  const model: Record<string, unknown> = { limit: Infinity };
+  model["self"] = model;
+  const row = Object.assign(Object.create(model) as object, { id: 7 });
+  const named = { toJSON: (key: string) => key.toUpperCase() };
+  expect(json({ row, named, list: [named] }).text).toBe(
+    '{"row":{"id":7},"named":"NAMED","list":["0"]}',
+  );
+});
+
 const id = z.string().default(() => crypto.randomUUID());
 const price = z.string().transform(Number);
 
