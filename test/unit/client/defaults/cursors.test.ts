@@ -1,6 +1,11 @@
 /** A cursor has one consumer at a time, which keeps it unless another one wants it. */
-import { expect, test } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 
+import { expect, onTestFinished, test } from "vitest";
+
+import { Client, startNode } from "../../../../src/index.js";
 import type { ConsumeOptions, CursorRecord, ProglogError } from "../../../../src/index.js";
 import { all, simulated } from "./world.js";
 
@@ -148,4 +153,31 @@ test("a record that the consumer has passed is refused as after", async () => {
     outcome: "not_applied",
     message: expect.stringMatching(/wasn't stored.*offset 0.*concurrently/) as unknown,
   });
+});
+
+test("a token that may only read is told how to consume without a claim", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "proglog-defaults-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const accessFile = join(directory, "access.json");
+  const tokens = ["read", "write", "node"].map((right) => ({
+    name: right,
+    right,
+    token: right.repeat(8),
+  }));
+  writeFileSync(accessFile, JSON.stringify({ tokens }));
+  const ports = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+  const node = await startNode({ dataDir: join(directory, "data"), accessFile, ...ports });
+  onTestFinished(async () => node.close());
+  const connect = (right: string): Client => {
+    const client = new Client({ servers: [node.rpcAddr], token: right.repeat(8) });
+    onTestFinished(async () => client.close());
+    return client;
+  };
+  await connect("write").setCursor("billing", 0);
+  const reader = connect("read");
+  await expect(all(reader.consume({ cursor: "billing" }))).rejects.toMatchObject({
+    code: "permission-denied",
+    message: expect.stringContaining("exclusive: false") as unknown,
+  });
+  expect(await all(reader.consume({ cursor: "billing", exclusive: false }))).toEqual([]);
 });
