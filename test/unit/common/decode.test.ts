@@ -35,3 +35,8 @@ test("a stream yields its first line before it ends", async () => {
   expect(String((await chunks.next()).value)).toBe("é\n");
   await chunks.return();
 });
+
+test("a stream that is cut off in a character is refused", async () => {
+  const source = Readable.from([littleEndian("\ufeffa\nb").subarray(0, -1)]);
+  await expect(Readable.from(asUtf8(source)).toArray()).rejects.toThrow("Save the file as UTF-8");
+});

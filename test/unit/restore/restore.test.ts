@@ -480,6 +480,14 @@ describe("a backup of a cluster", () => {
     return Buffer.concat(pieces);
   }
 
+  test.for([10, 11])("is refused to a command that only knows format %i", async (format) => {
+    const started = await source();
+    const pieces: Buffer[] = [];
+    const sent = backupsOf(started).send(async (bytes) => void pieces.push(bytes), format);
+    await expect(settled(started, sent)).rejects.toThrow("too old to back up the cluster");
+    expect(pieces).toEqual([]);
+  });
+
   test("has holes and unfinished erasures, even if segments are rewritten meanwhile", async () => {
     const call = async <N extends Name>({ life }: Started, name: N, request: In<N>) =>
       life.core.call(name, request, { scope: everyLog });
