@@ -581,6 +581,22 @@ test("a node that has just become leader again refuses a reader that has lost it
   await expect(renewal).rejects.toMatchObject({ code: "cursor-taken", fields: { holder: "two" } });
 });
 
+test("a claim stays in force if it's renewed while its lapse is being written", async () => {
+  const [node] = await cluster(1);
+  if (node === undefined) throw new Error("there is a node");
+  const { cursors, clock } = node;
+  await net.replica("n1").formats.tryNewest();
+  await cursors.change({ ...billing, type: "put", offset: 0 });
+  const claim = { ...billing, type: "claim", holder: "one", leaseMs: 1000 } as const;
+  const { epoch } = await cursors.change(claim);
+  clock.advance(1000);
+  clock.advance(1);
+  await cursors.change({ ...claim, epoch });
+  // This entry follows the lapse.
+  await cursors.change({ ...billing, name: "other", type: "put", offset: 0 });
+  expect(await cursors.find("default", "billing")).toMatchObject({ holder: "one", epoch });
+});
+
 test("two renewals at once both resume a claim that has just lapsed", async () => {
   const [node] = await cluster(1);
   if (node === undefined) throw new Error("there is a node");
