@@ -10,6 +10,7 @@ import { connect } from "node:net";
 import type { KnownCluster } from "../client/core/cluster-rules.js";
 import { Channels } from "../client/grpc/channel.js";
 import type { LeaderHint } from "../common/errors.js";
+import { BusySignal } from "../common/busy-signal.js";
 import { systemBudget, systemClock, systemRandom } from "../common/system.js";
 import { formatTraceparent } from "../common/traceparent.js";
 import { gatewayCall } from "../gateway/call.js";
@@ -80,7 +81,8 @@ export async function startGateway(
     served.start();
   };
   const isTraced = tracer !== undefined;
-  const parts = { options, logger, credentials, accessFacts, history, onReplaced, isTraced };
+  const busy = new BusySignal(clock);
+  const parts = { options, logger, busy, credentials, accessFacts, history, onReplaced, isTraced };
   let served = serveCluster(parts);
   const metrics = new GatewayMetrics(() => {
     const { count, answeringCount, hasQuorum, endOffset, leader } = served.members;
@@ -95,6 +97,7 @@ export async function startGateway(
     metrics: async () => metrics.text(),
     clock,
     budget,
+    busy,
     logger,
     ...guard,
     tls,
@@ -159,6 +162,7 @@ async function listen(
 interface ServingParts extends Pick<Security, "credentials" | "accessFacts"> {
   readonly options: GatewayOptions;
   readonly logger: Logger;
+  readonly busy: BusySignal;
   readonly history: MembershipHistory;
   readonly isTraced: boolean;
   readonly onReplaced: (standing: KnownCluster) => void;
@@ -171,13 +175,12 @@ function serveCluster(parts: ServingParts, standing?: KnownCluster) {
   const clock = systemClock;
   const messageBytesMax = Math.max(8 * mebibyte, appendBytesMax(options) + mebibyte);
   const clusterId = (): string | null => members.clusterId;
-  const peers = new GrpcPeerCalls({ clock, clusterId, credentials, options: { messageBytesMax } });
+  const calls = { clock, clusterId, credentials, onBusy: parts.busy.hear };
+  const peers = new GrpcPeerCalls({ ...calls, options: { messageBytesMax } });
   const limits = { messageBytesMax, windowBytes: readerWindowBytes };
   const traceparent = (): string | undefined => (isTraced ? untraced : undefined);
   const channels = new Channels({
-    clock,
-    clusterId,
-    credentials,
+    ...calls,
     limits,
     traceparent,
     isGateway: true,

@@ -252,6 +252,7 @@ export class HttpClient extends HttpLog {
       urls,
       clock,
       warn: warnerOf(options.onWarning),
+      tokens: token instanceof TokenSource ? token : undefined,
       traceparent: traceSourceOf(options.traceparent),
       // Browsers don't allow `fetch` to be called as a method of another object.
       fetch: fetchWith(async (input, init) => (options.fetch ?? fetch)(input, init), token),

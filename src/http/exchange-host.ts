@@ -3,7 +3,7 @@
  * limits for all clients together.
  */
 import type { Call } from "../common/api/operations.js";
-import { BusyLoop, saturated } from "../common/busy-loop.js";
+import { BusySignal } from "../common/busy-signal.js";
 import type { Clock } from "../common/clock.js";
 import { Semaphore } from "../common/semaphore.js";
 import type { WorkBudget } from "../common/work-budget.js";
@@ -38,6 +38,8 @@ export interface HttpServices extends AuthServices {
   readonly cluster: ClusterService;
   readonly clock: Clock;
   readonly budget: WorkBudget;
+  /** Without it, only the server's own event loop counts. */
+  readonly busy?: BusySignal;
   /** Never log a record's bytes, a key or a query string. */
   readonly logger: Logger;
   /** Without it, requests aren't traced. */
@@ -69,7 +71,7 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     options,
     /** True once the HTTP server is stopping. Answers then close their connection. */
     isClosing,
-    loop: new BusyLoop(clock, saturated),
+    busy: services.busy ?? new BusySignal(clock),
     /** Divides the event loop's time between exchanges that write many records, or large ones. */
     lane: services.budget.lane("http-reads"),
     /** Like `lane`, for appends with large bodies. It's separate so that reads don't delay them. */

@@ -397,7 +397,7 @@ export class Exchange {
     if (clusterId !== null) headers["X-Proglog-Cluster-Id"] = clusterId;
     if (this.#logId !== undefined) headers["X-Proglog-Log"] = this.#logId;
     if (this.#partitions !== undefined) headers["X-Proglog-Partitions"] = this.#partitions;
-    if (this.host.loop.isBusy) headers["X-Proglog-Busy"] = "true";
+    if (this.host.busy.marks()) headers["X-Proglog-Busy"] = "true";
     headers["X-Content-Type-Options"] = "nosniff";
     allowReading(headers, this.request, this.host.options.allowedOrigins);
     if (this.host.isClosing() || this.#isBodyUnread()) headers["Connection"] = "close";

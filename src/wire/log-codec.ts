@@ -78,6 +78,8 @@ export interface BatchApplied {
   readonly timestampMs: number;
   readonly isDuplicate?: true;
   readonly canChain?: true;
+  /** Only for encoding. The decoder reports it to a listener instead. */
+  readonly isBusy?: true;
 }
 
 /** `log.v1.ProduceBatchResponse`. */
@@ -382,14 +384,19 @@ export function decodeProduceRequest(wire: Buffer): SplitRequest {
 /**
  * Reads a `ProduceBatchResponse`.
  *
+ * @param onBusy Called for each answer with the busy mark.
  * @throws ProglogError `invalid-request`.
  */
-export function decodeBatchResponse(wire: Buffer): BatchResponse | Multiplexed<BatchResponse> {
+export function decodeBatchResponse(
+  wire: Buffer,
+  onBusy?: () => void,
+): BatchResponse | Multiplexed<BatchResponse> {
   const parts = partsIn(wire, answersField);
-  return parts[0] === wire ? decodeAnswer(wire) : { together: parts.map(decodeAnswer) };
+  if (parts[0] === wire) return decodeAnswer(wire, onBusy);
+  return { together: parts.map((part) => decodeAnswer(part, onBusy)) };
 }
 
-function decodeAnswer(wire: Buffer): BatchResponse {
+function decodeAnswer(wire: Buffer, onBusy: (() => void) | undefined): BatchResponse {
   const reader = new FieldReader(wire);
   let id: BatchId = 0;
   let error: ProduceError | undefined;
@@ -406,7 +413,8 @@ function decodeAnswer(wire: Buffer): BatchResponse {
     else if (field === 6) isDuplicate = reader.uint64() !== 0;
     else if (field === 7) isUncommitted = reader.uint64() !== 0;
     else if (field === 9) canChain = reader.uint64() !== 0;
-    else reader.skip();
+    else if (field !== 10) reader.skip();
+    else if (reader.uint64() !== 0) onBusy?.();
   }
   if (error !== undefined) return { id, error };
   if (isUncommitted) return { id, isCommitted: false };
@@ -445,13 +453,15 @@ export function encodeBatchResponse(response: BatchResponse | Multiplexed<BatchR
   const { id, offset, count, timestampMs } = response;
   const canChain = response.canChain === true ? 1 : 0;
   const duplicate = response.isDuplicate === true ? 1 : 0;
+  const busy = response.isBusy === true ? 1 : 0;
   const writer = new FieldWriter(
     fieldBytes(id) +
       fieldBytes(offset) +
       fieldBytes(count) +
       fieldBytes(timestampMs) +
       fieldBytes(duplicate) +
-      fieldBytes(canChain),
+      fieldBytes(canChain) +
+      fieldBytes(busy),
   );
   writer.varintField(1, id);
   writer.varintField(2, offset);
@@ -459,6 +469,7 @@ export function encodeBatchResponse(response: BatchResponse | Multiplexed<BatchR
   writer.varintField(4, timestampMs);
   writer.varintField(6, duplicate);
   writer.varintField(9, canChain);
+  writer.varintField(10, busy);
   return writer.finish();
 }
 

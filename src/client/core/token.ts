@@ -10,6 +10,7 @@
 import { unlessAborted } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import type { ProglogErrorOptions } from "../../common/errors.js";
 import { hasCode } from "./errors.js";
 
 const form = "1 to 8192 ASCII characters without spaces";
@@ -67,6 +68,11 @@ export class TokenSource {
    */
   async token(): Promise<string> {
     return this.#current().token;
+  }
+
+  /** True while calls wait for the function. They haven't reached any server then. */
+  get isAwaited(): boolean {
+    return this.#grant !== undefined && this.#grant.answeredMs === undefined;
   }
 
   /** Increases when a denial refreshes the token. Streams of earlier epochs have an older token. */
@@ -191,6 +197,6 @@ export class TokenSource {
 }
 
 /** The error for a call that was never sent, because it had no token. */
-export function lateToken(): ProglogError {
-  return new ProglogError("unavailable", "The token function timed out.");
+export function lateToken(options?: ProglogErrorOptions): ProglogError {
+  return new ProglogError("unavailable", "The token function timed out.", options);
 }

@@ -118,7 +118,7 @@ export type MemberHooks = Pick<ConnectionParts, "isMember" | "onBusy">;
 /** The connections to all nodes. */
 export interface ClientChannels {
   /** Only if the token is a function. */
-  readonly tokens?: Pick<TokenSource, "epoch" | "denied">;
+  readonly tokens?: Pick<TokenSource, "epoch" | "denied" | "isAwaited">;
   /** @throws ProglogError `unavailable` once closed. */
   to(address: string): NodeCalls;
   /** Makes all calls name this cluster, so that the nodes of other clusters refuse them. */

@@ -11,7 +11,6 @@
  * once with its stack, and its text is never sent.
  */
 import type {
-  Metadata,
   sendUnaryData,
   ServerDuplexStream,
   ServerUnaryCall,
@@ -20,8 +19,9 @@ import type {
   UntypedHandleCall,
   UntypedServiceImplementation,
 } from "@grpc/grpc-js";
-import { status } from "@grpc/grpc-js";
+import { Metadata, status } from "@grpc/grpc-js";
 
+import { BusySignal } from "../../common/busy-signal.js";
 import { ProglogError } from "../../common/errors.js";
 import { callWork } from "../../common/work-budget.js";
 import type { Lane, LaneName, WorkBudget } from "../../common/work-budget.js";
@@ -33,7 +33,7 @@ import type { StreamKind, StreamRefusals } from "../../service/records/stream-pe
 import { bindings, methodOf } from "../../wire/bindings.js";
 import { callsPath } from "../../wire/calls-codec.js";
 import { produceBatchMethod } from "../../wire/log-codec.js";
-import { forwardedKey, localKey } from "../../wire/node-connection.js";
+import { busyKey, forwardedKey, localKey } from "../../wire/node-connection.js";
 import type { RpcOptions } from "../options.js";
 import { Admissions } from "./access-check.js";
 import type { Admission } from "./access-check.js";
@@ -125,6 +125,7 @@ interface StreamCall extends AnyCall {
 }
 
 interface GateExtras {
+  readonly busy?: BusySignal;
   readonly admissions?: Admissions;
   readonly tracer?: Tracer | undefined;
   /** If thousands of calls come at once, only some start or end in each turn of the event loop. */
@@ -152,6 +153,7 @@ const ownLanes: ReadonlyMap<string, LaneName> = new Map([
 ]);
 
 export class CallGate {
+  readonly busy: BusySignal;
   readonly #options: RpcOptions;
   readonly #logger: Pick<Logger, "error">;
   readonly #identify: () => NodeIdentity;
@@ -178,8 +180,9 @@ export class CallGate {
     options: RpcOptions,
     logger: Pick<Logger, "error">,
     identify: () => NodeIdentity,
-    { admissions = new Admissions({}), tracer, budget, streamRefusals }: GateExtras = {},
+    { admissions = new Admissions({}), busy, tracer, budget, streamRefusals }: GateExtras = {},
   ) {
+    this.busy = busy ?? new BusySignal({ now: () => 0 });
     this.#options = options;
     this.#logger = logger;
     this.#identify = identify;
@@ -242,10 +245,22 @@ export class CallGate {
       this.serve(this.#admitted(call), (context) =>
         handle(requireDecoded(call.request), context),
       ).then(
-        (response) => answer(null, response),
-        (error: unknown) => answer(statusFrom(ProglogError.from(error))),
+        (response) => answer(null, response, this.#marked()),
+        (error: unknown) => {
+          const failure = statusFrom(ProglogError.from(error));
+          this.#marked(failure.metadata);
+          answer(failure);
+        },
       );
     };
+  }
+
+  /** Returns the trailers of a unary call, with the mark if the node is busy. */
+  #marked(given?: Metadata): Metadata | undefined {
+    if (!this.busy.marks()) return given;
+    const trailers = given ?? new Metadata();
+    trailers.set(busyKey, "1");
+    return trailers;
   }
 
   /** Runs a unary call, or one of a shared stream. @throws ProglogError that a client may see. */

@@ -10,6 +10,7 @@ import { createServer } from "node:net";
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 
 import type { Call } from "../../common/api/operations.js";
+import { BusySignal } from "../../common/busy-signal.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { WorkBudget } from "../../common/work-budget.js";
@@ -49,6 +50,8 @@ export interface RpcServerSettings extends LogSources, AuthServices {
   readonly backups?: ClusterBackups;
   readonly clock: Clock;
   readonly budget: WorkBudget;
+  /** Without it, only the server's own event loop counts. */
+  readonly busy?: BusySignal;
   readonly logger: Pick<Logger, "info" | "warn" | "error">;
   readonly options: GivenRpcOptions;
   /** Without it, calls aren't traced. */
@@ -87,6 +90,7 @@ export class RpcServer {
     const admissions = new Admissions(settings);
     const extras = {
       admissions,
+      busy: settings.busy ?? new BusySignal(clock),
       streamRefusals: settings.streamRefusals,
       tracer: settings.tracer,
       budget: settings.budget,

@@ -12,6 +12,7 @@ import type { NodeCore } from "../../agent/node-core.js";
 import type { ProduceBatchCall } from "../../client/grpc/node-calls.js";
 import { ProglogError } from "../../common/errors.js";
 import { batchAppendFrom, concernFrom } from "../../rpc/log/log-messages.js";
+import { markedIfBusy } from "../../rpc/log/produce-batch.js";
 import { RelayStream } from "../../rpc/peer/relay-stream.js";
 import type { RelayLimits } from "../../rpc/peer/relay-stream.js";
 import { produceErrorFrom } from "../../rpc/server/grpc-errors.js";
@@ -116,11 +117,16 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     const wait = new AbortController();
     if (waitsForReplication(concernFrom(request).writeConcern)) this.#patient.set(id, wait);
     const answer = this.#stream.ask(
-      async (core) => this.#append(core, { id, wire }, wait.signal),
+      async (core, { busy }) =>
+        markedIfBusy(await this.#append(core, { id, wire }, wait.signal), wire.length, busy),
       "append",
     );
+    const hear = (response: BatchResponse): BatchResponse => {
+      if ("isBusy" in response) this.#parts.onBusy?.();
+      return response;
+    };
     void this.#awaitAnswer(
-      answer.finally(() => this.#patient.delete(id)),
+      answer.then(hear).finally(() => this.#patient.delete(id)),
       "data",
     );
     this.#buffered += 1;

@@ -26,7 +26,7 @@ import type { PeerCalls, PeerRequestOptions } from "../../service/peer-calls.js"
 import { SimulatedRelays } from "./appends.js";
 import type { CallEndpoint } from "./call-endpoint.js";
 import { hostOf } from "./network.js";
-import type { SimulatedNetwork } from "./network.js";
+import type { Endpoint, SimulatedNetwork } from "./network.js";
 import { callOver, unanswered } from "./operations.js";
 import type { SimulatedProcess } from "./process.js";
 import { SimulatedStream } from "./stream.js";
@@ -48,7 +48,7 @@ export class SimulatedCalls implements PeerCalls {
 
   constructor(parts: CallParts) {
     this.#parts = parts;
-    this.#relays = new SimulatedRelays(parts);
+    this.#relays = new SimulatedRelays({ ...parts, onBusy: parts.process.busy.hear });
   }
 
   async #call<T>(
@@ -59,7 +59,17 @@ export class SimulatedCalls implements PeerCalls {
     const { network, host, process } = this.#parts;
     const lost = (): ProglogError => new ProglogError("unavailable", `${rpcAddr} did not answer.`);
     const caller = { host, process, timeoutMs: callTimeoutMs, lost, ...limits };
-    return network.call(caller, hostOf(rpcAddr), async (at) => work((at as CallEndpoint).core()));
+    let isBusy = false;
+    const serve = async (at: Endpoint): Promise<T> => {
+      try {
+        return await work((at as CallEndpoint).core());
+      } finally {
+        isBusy = at.process.busy.marks();
+      }
+    };
+    return network.call(caller, hostOf(rpcAddr), serve).finally(() => {
+      if (isBusy) process.busy.hear();
+    });
   }
 
   async identify(rpcAddr: string): Promise<NodeIdentity> {

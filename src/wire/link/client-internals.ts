@@ -109,6 +109,13 @@ export function transportOf(call: object): Pick<Layer, "transport" | "http2Strea
   return layerWith("decoder", call) ?? {};
 }
 
+/** Decides whether a connection that has only this call keeps the process alive. */
+export function keepProcess(call: object, isKept: boolean): void {
+  const { transport } = transportOf(call);
+  if (isKept) transport?.session.ref();
+  else if (transport?.activeCalls.size === 1) transport.session.unref();
+}
+
 /** Lets `decide` choose when a call that has reached its deadline ends on this side. */
 export function onDeadline(call: object, decide: (expire: () => void) => void): void {
   const layer = layerWith("deadlineTimer", call);

@@ -34,6 +34,8 @@ export function streamInterceptorOf(
   session.on("goaway", (_code: number, id: number) => (lastId = id));
   return (listener, start) => {
     if (activeCalls.size >= streamsMax) throw new Error("the connection has no free stream");
+    // grpc-js does this only for a first call, but an idle stream of calls may have undone it.
+    session.ref();
     const exchange = start({
       onReceiveMetadata: (metadata) => {
         const { httpStatusCode = 0 } = exchange;

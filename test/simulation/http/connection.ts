@@ -39,6 +39,7 @@ function serverOf(world: World, host: string, core: NodeCore): HttpServer {
     streamRefusals,
     clock,
     budget: new WorkBudget(clock),
+    busy: clock.busy,
     logger: { ...silentLogger, error },
     options: httpOptions(world.optionsOf(host, false)),
   });

@@ -7,15 +7,15 @@ import { EventEmitter, once } from "node:events";
 import { Metadata } from "@grpc/grpc-js";
 
 import type { NodeCore } from "../../../src/agent/node-core.js";
-import type { NodeCalls } from "../../../src/client/grpc/node-calls.js";
+import type { MemberHooks, NodeCalls } from "../../../src/client/grpc/node-calls.js";
 import { operations } from "../../../src/common/api/operations.js";
-import type { Clock } from "../../../src/common/clock.js";
 import { callsHandler } from "../../../src/rpc/operations.js";
 import { resolveRpcOptions } from "../../../src/rpc/options.js";
 import { CallGate } from "../../../src/rpc/server/call-gate.js";
 import { ReaderMemory } from "../../../src/service/readers/reader-memory.js";
 import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
 import { hostOf } from "../../../src/testing/simulated/network.js";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import { SimulatedStream } from "../../../src/testing/simulated/stream.js";
 import type { StreamParts } from "../../../src/testing/simulated/stream.js";
 import { bindings } from "../../../src/wire/bindings.js";
@@ -35,8 +35,9 @@ class NodeEnd extends EventEmitter {
   cancelled = false;
   readonly #events: Event[] = [];
 
-  serve(core: NodeCore, clock: Clock): void {
-    const gate = new CallGate(options, { error: () => undefined }, () => core.cluster.identify());
+  serve(core: NodeCore, clock: SimulatedProcess): void {
+    const identify = () => core.cluster.identify();
+    const gate = new CallGate(options, { error: () => undefined }, identify, { busy: clock.busy });
     this.on("error", (status: object) => {
       this.#send(["error", Object.assign(new Error(), status)], ["status"]);
     });
@@ -117,8 +118,8 @@ export class SharingChannels extends SimulatedChannels {
     this.#parts = parts;
   }
 
-  override nameCluster(clusterId: () => string | null): void {
-    super.nameCluster(clusterId);
+  override nameCluster(clusterId: () => string | null, members?: MemberHooks): void {
+    super.nameCluster(clusterId, members);
     this.#clusterId = clusterId;
   }
 
@@ -141,7 +142,8 @@ export class SharingChannels extends SimulatedChannels {
     const open = (): CallStream => {
       const stream = new SimulatedStream(this.#parts, hostOf(address));
       const call = new ClientEnd(stream, this.#clusterId());
-      return new CallStream({ address, clock, call, watchLate: () => () => false });
+      const { onBusy } = this.partsFor(address);
+      return new CallStream({ address, clock, call, onBusy, watchLate: () => () => false });
     };
     const shared = new SharedCalls({ clock, open, clusterId: () => this.#clusterId() });
     this.#shared.set(address, shared);
