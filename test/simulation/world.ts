@@ -5,6 +5,7 @@
 import { crc32 } from "node:zlib";
 
 import type { NodeOptions } from "../../src/agent/options/options.js";
+import type { ProglogError } from "../../src/common/errors.js";
 import type { Logger } from "../../src/observability/logger.js";
 import { encodeCheckpoint } from "../../src/storage/checkpoint/checkpoint-text.js";
 import type { Checkpoint } from "../../src/storage/checkpoint/checkpoint.js";
@@ -320,6 +321,16 @@ export class World {
 
   violate(invariant: string, message: string): never {
     throw this.fail(invariant, message);
+  }
+
+  /**
+   * Fails the run if a client has held a call back for an overload that didn't exist (rule R-Q8).
+   * A node can be busy only while its messages take time, and no client's link is ever full.
+   */
+  checkRefusal({ code, message }: ProglogError): void {
+    if (code !== "overloaded" || !message.includes("wasn't sent")) return;
+    if (this.nodes.every(({ process }) => (process?.messageMs ?? 0) === 0))
+      this.fail("R-Q8", `No node was busy, but a call failed: ${message}`);
   }
 
   /** Ends the run after this step. For checks inside a node's code, which mustn't throw. */

@@ -16,6 +16,8 @@ import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 import { mayHideRecovery, movedWarning, unlessReplaced, verdictOf } from "./cluster-rules.js";
 import type { Ballot, CastBallot, KnownCluster, Verdict } from "./cluster-rules.js";
 import type { Deadline } from "./retries.js";
+import { lateToken } from "./token.js";
+import type { TokenSource } from "./token.js";
 
 export interface ChoiceParts<Answer extends Ballot> {
   readonly clock: Clock;
@@ -31,6 +33,8 @@ export interface ChoiceParts<Answer extends Ballot> {
   readonly ask: (server: string, signal: AbortSignal) => Promise<Answer | undefined>;
   /** Called whenever the client switches to another cluster. */
   readonly warn?: ((message: string) => void) | undefined;
+  /** Only if the token is a function. */
+  readonly tokens?: Pick<TokenSource, "isAwaited"> | undefined;
   /** Called with the winner's answers when a vote has changed the id. */
   readonly onChange?: (answers: readonly Answer[], formerId: string | null) => void;
 }
@@ -205,7 +209,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), 3 * this.#voteMs);
     const timer = clock.setTimer(leftMs, () => {
       const { open = [] } = this.#inFlight?.vote ?? this.#last ?? {};
-      late.abort(this.#refusal ?? lateError(open));
+      late.abort(this.#refusal ?? this.#lateError(open));
     });
     const settled = this.settle().then(async () => this.lateAnswerOf(server));
     const vote = this.#isInDoubt ? this.#inFlight?.vote : undefined;
@@ -219,7 +223,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
       if (isUnwanted && vote.isSilent && vote === this.#inFlight?.vote) this.close();
     }
     if (this.#refusal !== undefined) throw this.#refusal;
-    if (this.wasLate(server)) throw lateError([{ server }]);
+    if (this.wasLate(server)) throw this.#lateError([{ server }]);
   }
 
   /** Aborts the pending requests. */
@@ -325,7 +329,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     // A repeated vote without answers changes nothing.
     if (vote.answers.length === 0 && !this.#isInDoubt) return;
     this.#refusedCount = refusal === undefined ? 0 : this.#refusedCount + 1;
-    this.#refusal = refusal ?? (isLate ? lateError(vote.open) : undefined);
+    this.#refusal = refusal ?? (isLate ? this.#lateError(vote.open) : undefined);
     this.#isInDoubt = this.#refusal !== undefined;
     this.#last = vote;
     if (this.#isInDoubt) return;
@@ -384,14 +388,15 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const foreign = answers.find(({ isNamed, clusterId }) => !isNamed && clusterId !== this.#id);
     if (foreign !== undefined) this.#parts.onForeignCluster?.(foreign);
   }
+
+  #lateError(requests: Iterable<{ readonly server: string }>): ProglogError {
+    if (this.#parts.tokens?.isAwaited === true) return lateToken();
+    const servers = new Set([...requests].map(({ server }) => withoutUrlSecrets(server)));
+    const which = servers.size === 0 ? "" : `: ${[...servers].join(", ")}`;
+    return new ProglogError("unavailable", `The servers didn't answer in time${which}.`);
+  }
 }
 
 function isRecovered({ recoveredFrom = [] }: Ballot): boolean {
   return recoveredFrom.length > 0;
-}
-
-function lateError(requests: Iterable<{ readonly server: string }>): ProglogError {
-  const servers = new Set([...requests].map(({ server }) => withoutUrlSecrets(server)));
-  const which = servers.size === 0 ? "" : `: ${[...servers].join(", ")}`;
-  return new ProglogError("unavailable", `The servers didn't answer in time${which}.`);
 }

@@ -35,13 +35,13 @@ export class ClusterGuard {
   constructor(
     urls: readonly string[],
     send: typeof fetch,
-    { clock, warn }: Pick<ChoiceParts<Ballot>, "clock" | "warn">,
+    { clock, warn, tokens }: Pick<ChoiceParts<Ballot>, "clock" | "warn" | "tokens">,
   ) {
     this.#fetch = send;
     const hasOtherServers = urls.length > 1;
     this.#problemOf = async (response) => problemFrom(response, { clock, hasOtherServers });
     const ask = async (server: string, signal: AbortSignal) => this.#ballotOf(server, signal);
-    this.choice = new ClusterChoice({ clock, servers: () => urls, ask, warn });
+    this.choice = new ClusterChoice({ clock, servers: () => urls, ask, warn, tokens });
   }
 
   /** True if a request to this server needn't wait for `choice.confirm`. */

@@ -2,11 +2,15 @@
  * A burst of calls at nodes that spend time on each message (rule R-Q7). Calls arrive on a
  * schedule, whatever the answers. The cluster must keep half of its capacity during the burst, and
  * serve nearly all calls 5 seconds after it. No write that failed as `not_applied` may be stored.
+ *
+ * Some runs first have a load that is only slow, at idle nodes. The client must hold none of it
+ * back (rule R-Q8).
  */
 import type { Client } from "../../../src/client/client.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { SeededRandom } from "../../../src/testing/seeded-random.js";
+import { goodLink } from "../../../src/testing/simulated/network.js";
 import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { Plan } from "../plan.js";
 import type { World } from "../world.js";
@@ -41,21 +45,31 @@ export function withBurst(plan: Plan, random: SeededRandom, nodeCount?: number):
   };
 }
 
-type Call = (client: Client, key: string, options: { timeoutMs: number }) => Promise<unknown>;
+interface Terms {
+  readonly timeoutMs: number;
+  /** What the call's function waits for. */
+  readonly wait?: () => Promise<void>;
+}
+
+type Call = (client: Client, key: string, terms: Terms) => Promise<unknown>;
 
 const calls = {
-  last: (client, key, options) => client.log(logName).stream(key).last(options),
-  update: (client, key, options) =>
+  last: (client, key, { timeoutMs }) => client.log(logName).stream(key).last({ timeoutMs }),
+  update: (client, key, { timeoutMs, wait }) =>
     client
       .log(logName)
       .stream(key)
-      .update(() => "x", options),
-  transaction: (client, key, options) =>
-    client.transaction(async (tx) => {
-      const log = client.log(logName);
-      await tx.last(log, key);
-      tx.produce(log, "x", { key });
-    }, options),
+      .update(() => wait?.().then(() => "x") ?? "x", { timeoutMs }),
+  transaction: (client, key, { timeoutMs, wait }) =>
+    client.transaction(
+      async (tx) => {
+        const log = client.log(logName);
+        await tx.last(log, key);
+        await wait?.();
+        tx.produce(log, "x", { key });
+      },
+      { timeoutMs },
+    ),
 } satisfies Record<string, Call>;
 
 class Load {
@@ -114,6 +128,37 @@ class Load {
   }
 }
 
+/** Makes calls that are slow for another reason than the nodes' load. */
+async function slowLoad(world: World, clock: SimulatedProcess, client: Client): Promise<void> {
+  const random = world.randomOfCluster("slow load");
+  if (!random.chance(0.25)) return;
+  const cause = random.pick(["functions", "link", "outage"] as const);
+  const kind = random.pick(["last", "update", "transaction"] as const);
+  const timeoutMs = random.pick([1000, 2000, 5000]);
+  let waitMsMax = 0;
+  const terms = { timeoutMs, wait: async () => sleep(clock, random.between(0, waitMsMax)) };
+  const call = async (nth: number): Promise<unknown> =>
+    calls[kind](client, `slow ${nth}`, terms).catch((error: unknown) => {
+      if (error instanceof ProglogError) world.checkRefusal(error);
+      throw error;
+    });
+  const load = new Load(clock, call, timeoutMs);
+  await load.offer(10, 1000);
+  world.inject("slow-load", "", `${kind}, because of the ${cause}`);
+  const { network, nodes } = world;
+  if (cause === "functions") waitMsMax = timeoutMs;
+  if (cause === "link") network.faults = { ...goodLink, delayMsMin: 100, delayMsMax: 150 };
+  if (cause === "outage") for (const { process } of nodes) process?.pause();
+  await load.offer(10, 0.8 * timeoutMs);
+  for (const { process } of nodes) process?.resume();
+  await load.offer(60, 1500);
+  await load.end();
+  network.faults = goodLink;
+  // An outage may have caused an election.
+  await client.log(logName).produce("x");
+  await sleep(clock, recoveryMs);
+}
+
 /** Runs on a cluster that is whole and at rest. */
 export async function burst(world: World, clock: SimulatedProcess): Promise<void> {
   const random = world.randomOfCluster("burst");
@@ -127,6 +172,7 @@ export async function burst(world: World, clock: SimulatedProcess): Promise<void
   const clients = [first, ...others];
   await first.createLog(logName, { keys: true });
   for (const client of clients) await client.log(logName).endOffset();
+  await slowLoad(world, clock, first);
   for (const { process } of world.nodes) if (process !== undefined) process.messageMs = 10;
   const call = (nth: number): Promise<unknown> =>
     calls[kind](clients[nth % clients.length] ?? first, `k${nth}`, { timeoutMs });

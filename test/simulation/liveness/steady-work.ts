@@ -69,6 +69,7 @@ export class SteadyWork {
       this.#note(kind);
     } catch (error) {
       if (!(error instanceof ProglogError) || error.code === "internal") throw error;
+      this.#world.checkRefusal(error);
       this.#world.note("steady", "call", `${kind}: ${error.code}: ${error.message}`);
     }
   }

@@ -101,6 +101,7 @@ async function update(scene: Scene, program: Program): Promise<void> {
   const reading = (): Reading => new Reading(scene, handle, { key }, afterErasure(key));
   let read = reading();
   let last: Write | undefined;
+  const waitMs = program.slowCallMs();
   const work = handle.api.stream(key).update(({ records, lastOffset }) => {
     for (const record of records) read.got(record);
     read.reachedEnd();
@@ -108,7 +109,8 @@ async function update(scene: Scene, program: Program): Promise<void> {
     last?.calls.splice(0, 1, { ...call, endedAt: ledger.now, error: conflict });
     last = writes.make(handle, [key], { ifUnchanged: { [key]: lastOffset } });
     last.calls.push(call);
-    return last.records;
+    const { records: decided } = last;
+    return waitMs === 0 ? decided : program.pause(waitMs).then(() => decided);
   });
   const call: Write["calls"][number] = program.begin(
     `update of ${key} through ${String(handle)}`,

@@ -32,6 +32,7 @@ export class Program {
   readonly usesHttp: boolean;
   readonly #appendsInFlightMax: number;
   readonly #scene: Scene;
+  readonly #slowness: SeededRandom;
   readonly #process: SimulatedProcess;
   readonly #handles = new Map<ClientLog, Handle>();
   readonly #stopping = new AbortController();
@@ -50,6 +51,7 @@ export class Program {
     this.usesHttp = new SeededRandom(seed, `protocol of ${name}`).chance(plan.httpRate);
     this.#appendsInFlightMax = this.random.pick([1, 2, 5, 5]);
     this.#scene = scene;
+    this.#slowness = new SeededRandom(seed, `slow calls of ${name}`);
     this.#process = new SimulatedProcess(simulation);
     setMaxListeners(0, this.#stopping.signal);
     this.client = this.#connect(onlyHost);
@@ -128,6 +130,11 @@ export class Program {
     this.#process.compute(ms);
   }
 
+  /** Draws how long a function of the program waits for another service: rarely, but for seconds. */
+  slowCallMs(): number {
+    return this.#slowness.chance(0.02) ? this.#slowness.between(500, 4000) : 0;
+  }
+
   /** Lets the process stand still until `thaw`. */
   freeze(): void {
     this.#process.pause();
@@ -201,6 +208,7 @@ export class Program {
       if (!(error instanceof ProglogError) || error.code === "internal") throw error;
       // Such a refusal is the model's own mistake, and would leave a feature untested.
       if (/^(\S+: )?Option \w+ is undefined/.test(error.message)) throw error;
+      world.checkRefusal(error);
       call.error = error;
       end(`${error.code}, ${String(error.outcome)}: ${error.message}`);
     };

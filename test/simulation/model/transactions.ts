@@ -119,6 +119,7 @@ function begin(scene: Scene, program: Program, { name, places, hot, countRun }: 
   const [reads, targets, usesOffsets] = [some(), some(), random.chance(0.15)];
   const wholeRate = hot ? random.pick([0, 0, 0, 1]) : 0.3;
   const computeMs = random.pick([0, 0, 0.2, 2]);
+  const waitMs = program.slowCallMs();
   const runs: Run[] = [];
   const shown: Sent["shown"] = new Map();
   const fn = async (tx: Transaction): Promise<Run> => {
@@ -143,6 +144,7 @@ function begin(scene: Scene, program: Program, { name, places, hot, countRun }: 
     if (random.chance(0.5)) await Promise.all(reads.map(read));
     else for (const place of reads) await read(place);
     program.compute(computeMs);
+    if (waitMs > 0) await program.pause(waitMs);
     for (const [nth, { log, key }] of writes.entries()) {
       const value = `${name}.${ordinal}.${nth}`;
       tx.produce(client.log(log), value, { key });

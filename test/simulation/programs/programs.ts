@@ -100,6 +100,7 @@ export class SimulatedProgram {
         return;
       } catch (error) {
         if (!(error instanceof ProglogError)) throw error;
+        this.#world.checkRefusal(error);
         this.#world.note(this.name, "call", `${error.code}: ${error.message}`);
       }
       await this.#pause();

@@ -66,7 +66,7 @@ const clientOptions = {
 export const nodeLimits = { recordBytesMax: 1024 * 1024, streamsMax: 1024 } as const;
 
 export type LoopbackSettings = Partial<
-  Pick<RpcServerSettings, "addServices" | "access" | "audit" | "call" | "tls" | "tracer"> &
+  Pick<RpcServerSettings, "addServices" | "access" | "audit" | "busy" | "call" | "tls" | "tracer"> &
     SomeServices & {
       readonly options: Partial<RpcOptions>;
       readonly port: number;

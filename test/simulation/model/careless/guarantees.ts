@@ -78,7 +78,7 @@ export class Guarantees {
     if (code === "cursor-moved") return call.earlier.some((other) => other.error !== undefined);
     if (code === "overloaded" && this.#mayBeFull(call)) return true;
     // A write that has used half of its time isn't sent if it would probably time out (ADR-0122).
-    if (code === "overloaded" && error.outcome === "not_applied" && this.#hasGivenUp(call, 0.5))
+    if (error.message.includes("too little of its timeout") && this.#hasGivenUp(call, 0.5))
       return true;
     // A series fails an append rather than reorder it (client/core/appends/batches.ts).
     if (this.#mayForget && error.message.includes("forgets appends too quickly")) return true;

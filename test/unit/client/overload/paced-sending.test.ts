@@ -2,54 +2,70 @@
 import { expect, test } from "vitest";
 
 import type { AppendCall, Batch } from "../../../../src/client/core/appends/append-call.js";
-import type { Backlog } from "../../../../src/client/core/appends/backlog.js";
 import { PacedSending } from "../../../../src/client/core/appends/paced-sending.js";
 
 const limits = { batchBytesMax: 256 * 1024, batchRecordsMax: 4096 };
 const size = 10_000;
 
-function offer({ bytesPerMs = 1250, everyMs = 2, timeoutMs = 1000, forMs = 12_000 }) {
+interface Link {
+  readonly bytesPerMs?: number;
+  /** The time to the leader, and from its timestamp to the answer, by the time of the run. */
+  readonly outMs?: (nowMs: number) => number;
+  readonly backMs?: number;
+  /** How far the leader's clock is ahead. */
+  readonly aheadMs?: (nowMs: number) => number;
+}
+
+/** Offers 5 MB a second for 12 s, and counts what happens after the first 4 s. */
+function offer({ bytesPerMs = Infinity, outMs = () => 0, backMs = 0, aheadMs = () => 0 }: Link) {
   const clock = { nowMs: 0, now: () => clock.nowMs };
   const pace = new PacedSending<AppendCall>(clock);
   const waiting: AppendCall[] = [];
-  const backlog = { exceeds: (bytes: number) => waiting.length * size > bytes };
-  const open: (Batch<AppendCall> & { answerMs: number })[] = [];
-  const counts = { good: 0, late: 0, backlogMs: 0 };
-  for (; clock.nowMs < forMs; clock.nowMs += everyMs) {
+  const open: (Batch<AppendCall> & { arrivalMs: number })[] = [];
+  const counts = { good: 0, late: 0, heldBack: 0 };
+  for (let freeMs = 0; clock.nowMs < 12_000; clock.nowMs += 2) {
     const { nowMs } = clock;
     const delivery = { mayBeApplied: false };
-    const call = { size, startMs: nowMs, deadlineMs: nowMs + timeoutMs, delivery } as AppendCall;
-    waiting.push(call);
-    pace.noteOffered(call);
+    waiting.push({ size, startMs: nowMs, deadlineMs: nowMs + 1000, delivery } as AppendCall);
     const [oldest] = open;
-    if (oldest !== undefined && oldest.answerMs <= nowMs) {
-      pace.noteAnswer(oldest);
+    if (oldest !== undefined && oldest.arrivalMs + backMs <= nowMs) {
+      const timestampMs = oldest.arrivalMs + aheadMs(nowMs);
+      pace.noteAnswer(oldest, { offset: 0, count: 1, timestampMs, duplicate: false });
       open.shift();
-      for (const { deadlineMs } of nowMs > 2000 ? oldest.calls : [])
+      for (const { deadlineMs } of nowMs > 4000 ? oldest.calls : [])
         counts[nowMs <= deadlineMs ? "good" : "late"] += 1;
     }
     while (waiting[0] !== undefined && pace.isTooLate(waiting[0])) waiting.shift();
-    const state = { backlog: backlog as Backlog<AppendCall>, open };
-    const paced = open.length < 5 && waiting[0] && pace.limitsFor(waiting[0], state, limits);
+    const paced = open.length < 5 && waiting[0] && pace.limitsFor(waiting[0], open, limits);
+    if (nowMs > 4000 && pace.isLinkFull) counts.heldBack += 1;
     if (!paced) continue;
     const calls = waiting.splice(0, Math.max(1, Math.floor(paced.batchBytesMax / size)));
     const bytes = calls.length * size;
-    const answerMs = Math.max(nowMs, open.at(-1)?.answerMs ?? 0) + bytes / bytesPerMs;
-    const batch = { calls, size: bytes, options: {}, answerMs } as unknown as (typeof open)[0];
-    counts.backlogMs = Math.max(counts.backlogMs, answerMs - nowMs);
+    freeMs = Math.max(nowMs, freeMs) + bytes / bytesPerMs;
+    const arrivalMs = freeMs + outMs(nowMs);
+    const batch = { calls, size: bytes, options: {}, arrivalMs } as unknown as (typeof open)[0];
     open.push(batch);
     pace.noteSent([batch], open);
   }
   return counts;
 }
 
-test("on a link with a quarter of the needed rate, appends are answered in time", () => {
-  const counts = offer({});
-  expect(counts.good).toBeGreaterThan(0.9 * 1250);
+test.each([1250, 100])("a link of %i kB/s is full of appends that succeed", (bytesPerMs) => {
+  const counts = offer({ bytesPerMs });
+  expect(counts.good).toBeGreaterThan((0.9 * 8000 * bytesPerMs) / size);
   expect(counts.late).toBe(0);
+  expect(counts.heldBack).toBeGreaterThan(0);
 });
 
-test("on a very thin link, a backlog forms that would make a leader hand over", () => {
-  const { backlogMs } = offer({ bytesPerMs: 20, everyMs: 100, timeoutMs: 10_000, forMs: 20_000 });
-  expect(backlogMs).toBeGreaterThan(10_000);
+test("slow commits limit nothing, so a leader with thin links gets the backlog to hand over", () => {
+  expect(offer({ backMs: 400 }).heldBack).toBe(0);
+});
+
+test("a link that has become longer limits nothing", () => {
+  expect(offer({ outMs: (nowMs) => (nowMs < 500 ? 1 : 300) }).heldBack).toBe(0);
+});
+
+test("a leader whose clock jumps limits nothing", () => {
+  const aheadMs = (nowMs: number) => (nowMs < 500 ? 0 : 3_600_000);
+  expect(offer({ backMs: 300, aheadMs }).heldBack).toBe(0);
 });

@@ -113,7 +113,9 @@ test("appends beyond the capacity fail unsent, and the others keep their order",
   expect(stored.length).toBeGreaterThan(80);
   const refused = errors.filter(({ outcome }) => outcome === "not_applied");
   expect(refused.length).toBeGreaterThan(0.98 * errors.length);
-  expect(refused[0]).toMatchObject({ code: "overloaded", retryable: true });
+  // Only the disk is slow, so no node has said that it's busy.
+  expect(refused[0]).toMatchObject({ code: "unavailable", retryable: true });
+  expect(refused[0]?.message).toContain("too little of its timeout was left");
   const found = [];
   for await (const record of log.consume()) found.push(Number(record.text()));
   expect(found.filter((nth) => stored.includes(nth))).toEqual(stored);

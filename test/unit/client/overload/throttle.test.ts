@@ -1,11 +1,10 @@
 /** When the throttle holds calls back, with a server that is modelled by its latency. */
 import { expect, test } from "vitest";
 
-import { paceRules } from "../../../../src/client/core/overload/pace.js";
 import { Throttle } from "../../../../src/client/core/overload/throttle.js";
 import { sleep } from "../../../../src/common/clock.js";
 import type { Clock } from "../../../../src/common/clock.js";
-import { ProglogError } from "../../../../src/common/errors.js";
+import type { ProglogError } from "../../../../src/common/errors.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 
 const timeoutMs = 1000;
@@ -20,11 +19,8 @@ interface Call {
 async function start() {
   const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
   const clock = cluster.clock as unknown as Clock;
-  const transport = {
-    lastError: new ProglogError("unavailable", "No node answers."),
-    isBusy: false,
-  };
-  const throttle = new Throttle({ clock, rules: paceRules.reads, outcome: null, transport });
+  const transport = { busyAtMs: -Infinity };
+  const throttle = new Throttle({ clock, outcome: null, transport });
   const server = { freeMs: 0, callMs: 10, delayMs: (): number => 0 };
   const run = async (call: Call): Promise<void> => {
     const deadlineMs = call.startMs + timeoutMs;
@@ -33,6 +29,7 @@ async function start() {
     call.waitMs = clock.now() - call.startMs;
     server.freeMs = Math.max(server.freeMs, clock.now()) + server.callMs;
     const answerMs = server.freeMs + server.delayMs();
+    if (server.freeMs - clock.now() > 200) transport.busyAtMs = clock.now();
     await sleep(clock, Math.min(answerMs, deadlineMs) - clock.now());
     throttle.leave(permit, answerMs <= deadlineMs);
     call.result = answerMs <= deadlineMs ? "good" : "late";
@@ -74,15 +71,13 @@ test.each([2, 5])(
   },
 );
 
-test.each([false, true])("a loss of capacity is noticed early if busy is %s", async (isBusy) => {
-  const { cluster, transport, server, offer } = await start();
+test("a loss of capacity is noticed before many calls have timed out", async () => {
+  const { cluster, server, offer } = await start();
   await using _ = cluster;
-  transport.isBusy = isBusy;
   server.callMs = 40;
   const calls = await offer(50, 4);
   await cluster.advance(timeoutMs);
-  const lateCount = calls.filter(({ result }) => result === "late").length;
-  expect(lateCount < 25).toBe(isBusy);
+  expect(calls.filter(({ result }) => result === "late").length).toBeLessThan(10);
 });
 
 test("a server that has become slow at any load holds no call back", async () => {
@@ -108,27 +103,53 @@ test("calls that hang by themselves hold no others back", async () => {
   expect(held(await offer(300, 4))).toBe(0);
 });
 
-test("a trial call finds that the open ones wait for something else", async () => {
+test("if nothing answers, no call is held back", async () => {
   const { cluster, server, offer } = await start();
   await using _ = cluster;
   Object.assign(server, { callMs: 0, delayMs: () => Infinity });
-  expect(held(await offer(500, 0.4))).toBeGreaterThan(0);
-  server.delayMs = () => 1;
-  const [call] = await offer(1, 1);
-  expect(call?.result).toBe("good");
-  expect(call?.waitMs).toBeLessThan(timeoutMs / 2);
+  expect(held(await offer(200, 4))).toBe(0);
 });
 
-test("if nothing answers, the error names the cause instead of the load", async () => {
+test("the limit ends when the mark is forgotten", async () => {
   const { cluster, server, offer } = await start();
   await using _ = cluster;
-  server.delayMs = () => Infinity;
-  await offer(200, 4);
-  const calls = await offer(200, 2);
-  expect(calls.find(({ result }) => result instanceof Error)?.result).toMatchObject({
-    code: "unavailable",
-    message: expect.stringMatching(/^No node answers\. The call wasn't sent/),
+  await offer(500, 2);
+  Object.assign(server, { callMs: 0, delayMs: () => 700 });
+  await cluster.advance(6000);
+  expect(held(await offer(500, 1))).toBe(0);
+});
+
+test("at a busy node, a call has no place while its function runs, and that time doesn't count", async () => {
+  const { cluster, throttle, transport, offer } = await start();
+  await using _ = cluster;
+  await offer(500, 1);
+  await offer(20, 2);
+  const slow = Array.from({ length: 1000 }, () => {
+    const permit = throttle.tryEnter(timeoutMs);
+    throttle.pause(permit, true);
+    return permit;
   });
+  expect(slow).not.toContain(undefined);
+  await cluster.advance(900);
+  transport.busyAtMs = cluster.clock.now();
+  for (const permit of slow) {
+    throttle.pause(permit, false);
+    throttle.checkCommit(permit);
+    throttle.leave(permit, true);
+  }
+  expect(held(await offer(90, 1))).toBe(0);
+});
+
+test("a commit isn't sent to a busy node with less time than the reads took", async () => {
+  const { cluster, throttle, transport } = await start();
+  await using _ = cluster;
+  const permit = throttle.tryEnter(timeoutMs);
+  await cluster.advance(600);
+  throttle.pause(permit, true);
+  throttle.pause(permit, false);
+  throttle.checkCommit(permit);
+  transport.busyAtMs = cluster.clock.now();
+  expect(() => throttle.checkCommit(permit)).toThrow("wasn't sent");
 });
 
 test("a signal ends a wait", async () => {
