@@ -34,8 +34,7 @@ export async function checkQuickerWriter(
       "restock",
       writer.client.transaction(async (tx) => update(writer, tx)),
     );
-  // A disk may still be stalled. In a key's first turn, that raises the credit to its limit, and
-  // groups then lose for longer than `runsMax` allows (ADR-0118).
+  // A disk may still be stalled, which would raise the key's first credit to its limit (ADR-0118).
   await restock();
   const writing = (async () => {
     while (!writer.isStopped) {

@@ -104,7 +104,11 @@ test("answers that wait for a full link have the mark, and are dropped if the ca
     write(wire: Buffer, taken: () => void) {
       const onBusy = vi.fn();
       const answers = decodeAnswers(wire, onBusy).filter(({ body }) => body.length > 0);
-      written.push({ isBusy: onBusy.mock.calls.length > 0, ids: answers.map(({ id }) => id), taken });
+      written.push({
+        isBusy: onBusy.mock.calls.length > 0,
+        ids: answers.map(({ id }) => id),
+        taken,
+      });
     },
   });
   const gate = new CallGate(resolveRpcOptions(nodeLimits), console, () => undefined as never);

@@ -20,7 +20,7 @@ async function start(isDirect = false) {
     write: vi.fn<(wire: Buffer) => void>(),
     cancel: vi.fn(),
   });
-  const onBusy = vi.fn();
+  const [onBusy, keepProcess] = [vi.fn(), vi.fn()];
   const open = vi.fn(
     () =>
       new CallStream({
@@ -30,6 +30,7 @@ async function start(isDirect = false) {
         watchLate: () => () => false,
         isDirect: () => isDirect,
         onBusy,
+        keepProcess,
       }),
   );
   const shared = new SharedCalls({ clock, open, clusterId: () => null });
@@ -40,7 +41,7 @@ async function start(isDirect = false) {
       async () => Promise.resolve({ batches: [], isWhole: true }),
     );
   while (open.mock.calls.length === 0) await read();
-  return { clock, call, open, read, onBusy };
+  return { clock, call, open, read, onBusy, keepProcess };
 }
 
 test("an idle stream ends, and leaves no timer that keeps a process alive", async () => {
@@ -217,4 +218,30 @@ test.each([
 ])("a burst makes unary calls if %s", async (_, code, isDirect) => {
   const { unary, errors } = await failBurst(code, { isDirect });
   expect([unary.length, errors.length]).toEqual([100, 0]);
+});
+
+test("a stream outlasts a pause of seconds, and keeps the process alive only for calls", async () => {
+  const { clock, call, open, read, keepProcess } = await start();
+  call.emit("metadata");
+  await clock.advance(5000);
+  expect(keepProcess).toHaveBeenLastCalledWith(false);
+  const reading = read();
+  expect(keepProcess).toHaveBeenLastCalledWith(true);
+  call.emit("data", answerTo(1));
+  await reading;
+  expect([open.mock.calls.length, call.cancel.mock.calls.length]).toEqual([1, 0]);
+});
+
+test.each([
+  [100, 0],
+  [10_000, 1],
+])("two answers of %i bytes after their timeouts count as %i marks", async (bytes, count) => {
+  const { clock, call, read, onBusy } = await start(true);
+  call.emit("metadata");
+  const reads = Promise.allSettled([read(), read()]);
+  await clock.advance(1001);
+  await reads;
+  for (const id of [1, 2])
+    call.emit("data", encodeAnswer({ id, kind: AnswerKind.RESPONSE, body: Buffer.alloc(bytes) }));
+  expect(onBusy).toHaveBeenCalledTimes(count);
 });
