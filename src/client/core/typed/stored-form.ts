@@ -162,7 +162,7 @@ function differenceOf(one: unknown, other: unknown): Path | undefined {
 function fieldsOf(value: Fields): Fields {
   if (isPlain(value)) return value;
   if (Symbol.iterator in value)
-    return { ...Array.from(value as Iterable<unknown>) } as object as Fields;
+    return Object.fromEntries(Array.from(value as Iterable<unknown>).entries());
   const { toJSON } = value as { readonly toJSON?: unknown };
   return typeof toJSON === "function" ? { "": toJSON.call(value) as unknown } : value;
 }

@@ -34,7 +34,7 @@ export interface StandardSchema<Input = unknown, Output = Input> {
 
 /** How many of a schema's issues an error names. */
 const issuesMax = 3;
-/** The schemas and the logs' contexts that have stored a value after a `pause`. */
+/** The schemas that have stored a value after a `pause`. */
 const paused = new WeakSet<object>();
 /** Bounds a `pause` while a test has stopped the clock. */
 const clockReadsMax = 100_000;
@@ -72,11 +72,11 @@ export class Values<Input, Output> {
     const stored = storedFormOf({ data, output, parse: this.#parse, pause: this.#pause });
     if (!Array.isArray(stored)) return stored;
     paused.delete(this.#schema);
-    paused.delete(this.context);
     const what = stored.filter(Boolean).join(".") || "value";
     const detail =
       `The schema returns a different ${what} each time, so every read would get another one. ` +
-      "Set it before you append the value, or give the field a default instead of computing it.";
+      "Set it before you append the value, or give the field a default instead of computing it. " +
+      "The field's schema must accept that default as JSON, as z.coerce.date() does for a date.";
     throw this.#invalidValue(detail, undefined, undefined);
   }
 
@@ -99,9 +99,8 @@ export class Values<Input, Output> {
    * its first append, and not by chance at a later one.
    */
   readonly #pause = (): void => {
-    const keys = [this.#schema ?? this.context, this.context];
-    if (keys.some((key) => paused.has(key))) return;
-    for (const key of keys) paused.add(key);
+    if (this.#schema === undefined || paused.has(this.#schema)) return;
+    paused.add(this.#schema);
     const startMs = webClock.wallNow();
     for (let left = clockReadsMax; left > 0 && webClock.wallNow() === startMs;) left -= 1;
   };

@@ -117,11 +117,14 @@ test.for<[string, () => unknown]>([
   ["the current time", () => new Date()],
 ])("a schema that computes %s is refused at each append", async ([, compute]) => {
   const { client } = await simulated();
+  // Another schema's append to the same log must not count for this one.
+  const earlier = z.object({ a: z.number().default(1) });
+  await client.log("typed", { create: true, schema: earlier }).produce({});
   const schema = z.object({ a: z.number() }).transform((one) => ({ ...one, made: compute() }));
   const log = client.log("typed", { create: true, schema });
   for (let nth = 0; nth < 20; nth += 1)
     await expect(log.produce({ a: 1 })).rejects.toThrow("a different made each time");
-  expect(await log.endOffset()).toBe(0);
+  expect(await log.endOffset()).toBe(1);
 });
 
 test("a schema checks a value as JSON gives it back", () => {
