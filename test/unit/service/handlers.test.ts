@@ -5,6 +5,7 @@ import { operationNames, operations } from "../../../src/common/api/operations.j
 import type { In, Name } from "../../../src/common/api/operations.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { LogScope } from "../../../src/security/log-scope.js";
+import { hidingOtherLogs } from "../../../src/service/handlers.js";
 import { anybody, servicesOf } from "./calls.js";
 import { ClusterWorld, memberOf } from "./cluster-world.js";
 
@@ -82,4 +83,16 @@ test.each([
   const { call } = servicesOf(node, { queues: { holdBack } } as never);
   await expect(call("takeJobs", request as never, anybody)).rejects.toBe(error);
   expect(holdBack).toHaveBeenCalledTimes(row.holdCount);
+});
+
+test.each([
+  ["findQueue", (queue: object) => queue],
+  ["putQueue", (queue: object) => ({ queue, isNew: false })],
+  ["listQueues", (queue: object) => ({ queues: [queue], next: null })],
+] as const)("%s names a log for events only to callers that may read it", async (name, answer) => {
+  const call = hidingOtherLogs(async () => answer({ name: "q", events: "audit" }) as never);
+  const ask = async (...logs: string[]) =>
+    call(name, request as never, { scope: new LogScope([{ shown: "The caller", logs }]) });
+  expect(await ask("orders")).toEqual(answer({ name: "q", events: null }));
+  expect(await ask("orders", "audit")).toEqual(answer({ name: "q", events: "audit" }));
 });
