@@ -146,7 +146,10 @@ export class CursorReader {
         log === this.handle.log?.id && name === this.name && at >= this.beganAt,
     );
     const hasRival = new Set(claims.map(({ holder }) => holder)).size > 1;
-    if (hasRival || ledger.replacedAt >= this.beganAt) return world.count("claims lost");
+    if (hasRival || ledger.replacedAt >= this.beganAt) {
+      world.count("claims lost");
+      return;
+    }
     const what = `a loop with the cursor ${this.name} through ${String(this.handle)}`;
     world.fail("innocent", `${what} has no rival, but is told: ${error.message}`);
   }

@@ -65,7 +65,8 @@ test("the receipt of an append has the mark", async () => {
   const stream = openProduceBatch(connection);
   stream.on("error", () => undefined);
   const append = async (id: number) => {
-    stream.write({ id, count: 1, records: encodeRecords([{ value: Buffer.from("x") }]) });
+    const records = encodeRecords([{ value: Buffer.from("x") }]);
+    stream.write({ id, count: 1, records, timeoutMs: 0 });
     await once(stream as never, "data");
     return onBusy.mock.calls.length;
   };

@@ -74,6 +74,8 @@ export class Lease {
           if (!signal.aborted && !calls.isClosed && isAlive()) this.#renewLater();
         });
     });
+    // A loop that the program has dropped without ending it must not keep the process alive.
+    this.#timer.unref?.();
   }
 
   async #renew(limits: Deadline): Promise<void> {
