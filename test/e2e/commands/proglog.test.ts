@@ -283,7 +283,7 @@ test("one exclusive consumer is active, and the next one goes on when it is stop
   await until("the first records", async () => (active.lines.length === 2 ? 1 : undefined));
   const standby = begin(...consume);
   await until("the standby to wait", async () =>
-    standby.err.includes("releases") ? 1 : undefined,
+    standby.err.includes("holds the cursor sent") ? 1 : undefined,
   );
   active.child.kill("SIGTERM");
   expect(await active.ended).toBe(0);

@@ -45,7 +45,7 @@ const submit = async () => stage.press(stage.page.locator("dialog [type=submit]"
 
 test("a record shows the state of its job in each queue, and its time's zone", async () => {
   await stage.makeQueue("mails", { error: hostile });
-  await stage.send("PUT", "logs/mails/queues/archive", {});
+  await stage.send("PUT", "logs/mails/queues/archive", { from: "earliest" });
   await stage.open("logs/mails?record=1");
   await stage.shows("#record-jobs", /archive\s+waiting\s+senders\s+dead\s+1 attempt/);
   await stage.shows("#record-jobs", hostileShown);
