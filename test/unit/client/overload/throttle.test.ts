@@ -152,6 +152,20 @@ test("a commit isn't sent to a busy node with less time than the reads took", as
   expect(() => throttle.checkCommit(permit)).toThrow("wasn't sent");
 });
 
+test.each([
+  [100, 10_000],
+  [10_000, 100],
+])("a slow call with a timeout of %i ms doesn't stall one with %i ms", async (firstMs, nextMs) => {
+  const { cluster, throttle, transport } = await start();
+  await using _ = cluster;
+  const permit = throttle.tryEnter(firstMs);
+  await cluster.advance(0.6 * firstMs);
+  transport.busyAtMs = cluster.clock.now();
+  throttle.leave(permit, true);
+  await cluster.advance(10);
+  expect(throttle.tryEnter(nextMs)).toBeDefined();
+});
+
 test("a signal ends a wait", async () => {
   const { cluster, throttle, offer } = await start();
   await using _ = cluster;
