@@ -95,6 +95,16 @@ test("a stream that waits for no answer is warned when another caller gets the m
   await until("the warning", () => idle.onBusy.mock.calls.length === 1);
 });
 
+test("a node forgets a stream that has ended, instead of keeping it for warnings", async () => {
+  const { busy, connect } = await start();
+  const forget = vi.fn();
+  const listen = vi.spyOn(busy, "onWarning").mockReturnValue(forget);
+  const { connection, read } = connect();
+  while (listen.mock.calls.length === 0) await read("good");
+  await connection.drop();
+  await expect.poll(() => forget.mock.calls.length).toBe(listen.mock.calls.length);
+});
+
 test("answers that wait for a full link have the mark, and are dropped if the caller leaves", async () => {
   const clock = new ManualClock();
   const written: { isBusy: boolean; ids: number[]; taken: () => void }[] = [];

@@ -245,3 +245,18 @@ test.each([
     call.emit("data", encodeAnswer({ id, kind: AnswerKind.RESPONSE, body: Buffer.alloc(bytes) }));
   expect(onBusy).toHaveBeenCalledTimes(count);
 });
+
+test("late answers don't add up to a mark if one in time comes between them", async () => {
+  const { clock, call, read, onBusy } = await start(true);
+  call.emit("metadata");
+  const reads = Promise.allSettled([read(), read()]);
+  await clock.advance(1001);
+  await reads;
+  const late = { kind: AnswerKind.RESPONSE, body: Buffer.alloc(10_000) };
+  const reading = read();
+  call.emit("data", encodeAnswer({ id: 1, ...late }));
+  call.emit("data", answerTo(3));
+  call.emit("data", encodeAnswer({ id: 2, ...late }));
+  await reading;
+  expect(onBusy).not.toHaveBeenCalled();
+});

@@ -23,7 +23,7 @@ function start() {
     await clock.advance(Math.min(timeoutMs, latencyMs + 1));
     return tries;
   };
-  return { clock, note, call };
+  return { clock, note, call, answers: route.answers };
 }
 
 test("a try lasts longer after a slow answer, but leaves half of the time", async () => {
@@ -41,4 +41,14 @@ test.each([
   await call(ms);
   await call(Infinity, 500);
   expect(note.mock.calls.filter(([, error]) => error !== undefined)).toHaveLength(count);
+});
+
+test("a try lasts longer only at the server that has said that it's busy, and not for ever", async () => {
+  const { clock, call, answers } = start();
+  answers.noteBusy("b");
+  expect(await call(10)).toEqual([1000]);
+  answers.noteBusy("a");
+  expect(await call(10)).toEqual([5000]);
+  await clock.advance(6000);
+  expect(await call(10)).toEqual([1000]);
 });

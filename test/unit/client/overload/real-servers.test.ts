@@ -122,3 +122,14 @@ test("over HTTP, timeouts count as marks from one in mid-answer until a whole an
     marks.push(await isMarkedAfter(next));
   expect(marks).toEqual([false, true, true, false, false]);
 });
+
+test("over HTTP, a mark counts for the server that has sent it", async () => {
+  const marks = vi.spyOn(BusySignal.prototype, "marks").mockReturnValue(true);
+  onTestFinished(() => marks.mockRestore());
+  const url = `http://${(await start()).httpAddr}`;
+  const parts = { clock: new ManualClock(), traceparent: () => undefined, warn: vi.fn() };
+  const servers = new HttpServers({ ...parts, urls: [url], fetch });
+  const asked = { path: "/cluster", timeoutMs: 60_000, signal: new AbortController().signal };
+  await servers.ask(url, asked, async (from) => from.text());
+  expect(servers.answers.isBusy(url)).toBe(true);
+});

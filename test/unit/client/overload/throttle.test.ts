@@ -119,6 +119,17 @@ test("the limit ends when the mark is forgotten", async () => {
   expect(held(await offer(500, 1))).toBe(0);
 });
 
+test("a slow answer without a mark sets no limit, although an earlier one had the mark", async () => {
+  const { cluster, throttle, transport } = await start();
+  await using _ = cluster;
+  transport.busyAtMs = cluster.clock.now();
+  await cluster.advance(10);
+  const permit = throttle.tryEnter(timeoutMs);
+  await cluster.advance(900);
+  throttle.leave(permit, true);
+  expect(Array.from({ length: 10 }, () => throttle.tryEnter(timeoutMs))).not.toContain(undefined);
+});
+
 test("at a busy node, a call has no place while its function runs, and that time doesn't count", async () => {
   const { cluster, throttle, transport, offer } = await start();
   await using _ = cluster;
