@@ -5,7 +5,8 @@
  * Only `AsyncLocalStorage` can distinguish such a write from an unrelated concurrent one. On
  * Node.js 20, it slows down every promise of the process. So there is one instance, which is
  * enabled only while a watched function runs, and a client watches only its first transactions
- * (ADR-0110).
+ * (ADR-0110). It watches the others only while it holds calls back, so that the calls inside them
+ * don't queue as new work (ADR-0122).
  */
 import type { Calls } from "../calls.js";
 import { messageIn } from "../error-context.js";
@@ -87,6 +88,11 @@ export class StrayWriteWatch {
   }
 }
 
+/** True if a watched function of this client's transactions has called the current code. */
+export function isInTransaction(calls: Calls): boolean {
+  return running.size > 0 && enclosingRuns().some((run) => run.calls === calls);
+}
+
 /** Runs work outside any transaction, even if a transaction's function triggered it. */
 export function outsideTransactions(work: () => void): void {
   if (running.size === 0) work();
@@ -113,7 +119,7 @@ export function warnOfStrayWrite(
   kind: keyof typeof problems,
   context: Context = {},
 ): void {
-  if (running.size === 0 || !enclosingRuns().some((run) => run.calls === calls)) return;
+  if (!isInTransaction(calls)) return;
   const [what, remedy] = problems[kind];
   const effect = "That call commits on its own, and again if the function is retried.";
   const key = `stray ${kind} ${context.log ?? ""}`;

@@ -1,9 +1,10 @@
-/** At a node that others keep busy, a client holds nothing back while its answers are quick. */
+/** What a client holds back at a node that says that it's busy. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { BusySignal } from "../../../../src/common/busy-signal.js";
 import type { ProglogError } from "../../../../src/index.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import type { SimulatedNode } from "../../../../src/testing/simulated/node.js";
 
 test.each(["update", "transaction"] as const)("slow functions hold no %s back", async (kind) => {
   const marks = vi.spyOn(BusySignal.prototype, "marks").mockReturnValue(true);
@@ -32,4 +33,37 @@ test.each(["update", "transaction"] as const)("slow functions hold no %s back", 
   await cluster.advance(3000);
   await Promise.all(ends);
   expect(codes).toEqual([]);
+});
+
+test.each([
+  ["another one inside", 25],
+  ["a wait before their first read", 60],
+] as const)("under overload, transactions with %s keep succeeding", async (kind, rateMin) => {
+  await using cluster = await TestCluster.start({ nodes: 1, seed: 1, realWaitMs: 0 });
+  const client = cluster.client({ onWarning: () => undefined });
+  const log = client.log("a", { create: { keys: true } });
+  await log.produce("1", { key: "k" });
+  // The node now serves 100 plain transactions a second.
+  (cluster.node("n1") as unknown as SimulatedNode).life!.process.messageMs = 5;
+  const sell = async (key: string, isInner = false): Promise<void> =>
+    client.transaction(
+      async (tx) => {
+        if (kind !== "another one inside") await cluster.clock.sleep(200);
+        await tx.last(log, key);
+        if (kind === "another one inside" && !isInner) await sell(`${key} inner`, true);
+        tx.produce(log, "x", { key });
+      },
+      { timeoutMs: 2000 },
+    );
+  const outcomes: unknown[] = [];
+  const ends = [];
+  for (let nth = 0; nth < 2400; nth += 1) {
+    const ended = sell(`k${nth}`).catch(({ outcome }: ProglogError) => outcome);
+    ends.push(ended.then((outcome) => nth >= 1200 && outcomes.push(outcome ?? "done")));
+    await cluster.advance(1000 / 300);
+  }
+  await cluster.advance(3000);
+  await Promise.all(ends);
+  expect(outcomes.filter((outcome) => outcome === "done").length).toBeGreaterThan(4 * rateMin);
+  expect(outcomes).not.toContain("unknown");
 });

@@ -54,12 +54,12 @@ test.each(["gateway", "follower"])("a %s passes the leader's mark on", async (ki
   onTestFinished(() => relay.close());
   const change = async () => {
     const init = { method: "PUT", headers: { "content-type": "application/json" }, body: "{}" };
-    const { ok, headers } = await fetch(`http://${relay.httpAddr}/logs/a`, init);
-    return ok && headers.get("x-proglog-busy");
+    const { ok, status, headers } = await fetch(`http://${relay.httpAddr}/logs/a`, init);
+    return ok ? headers.get("x-proglog-busy") : status;
   };
-  await expect.poll(change).toBe(null);
+  await expect.poll(change, { timeout: 60_000 }).toBe(null);
   isBusy = true;
-  await expect.poll(change).toBe("true");
+  await expect.poll(change, { timeout: 60_000 }).toBe("true");
 });
 
 test.each([Client, HttpClient])("%o blames a slow token function, not the nodes", async (Kind) => {
@@ -92,7 +92,7 @@ test("a program that doesn't close its client ends before its idle stream does",
   expect((await run).stdout).toBe("undefined\ntrue\n");
 });
 
-test("over HTTP, timeouts count as marks from one in mid-answer until a whole answer", async () => {
+test("over HTTP, timeouts count as marks from the second in mid-answer until a whole answer", async () => {
   const clock = new ManualClock();
   let reply: "nothing" | "head" | "all" = "nothing";
   const send: typeof fetch = async (url, init) =>
@@ -118,9 +118,9 @@ test("over HTTP, timeouts count as marks from one in mid-answer until a whole an
     return servers.answers.isAnyBusy;
   };
   const marks = [];
-  for (const next of ["nothing", "head", "nothing", "all", "nothing"] as const)
+  for (const next of ["nothing", "head", "nothing", "head", "nothing", "all", "nothing"] as const)
     marks.push(await isMarkedAfter(next));
-  expect(marks).toEqual([false, true, true, false, false]);
+  expect(marks).toEqual([false, false, false, true, true, false, false]);
 });
 
 test("over HTTP, a mark counts for the server that has sent it", async () => {

@@ -137,14 +137,14 @@ test("at a busy node, a call has no place while its function runs, and that time
   await offer(20, 2);
   const slow = Array.from({ length: 1000 }, () => {
     const permit = throttle.tryEnter(timeoutMs);
-    throttle.pause(permit, true);
+    throttle.enterState(permit, "paused");
     return permit;
   });
   expect(slow).not.toContain(undefined);
   await cluster.advance(900);
   transport.busyAtMs = cluster.clock.now();
   for (const permit of slow) {
-    throttle.pause(permit, false);
+    throttle.enterState(permit, "open");
     throttle.checkCommit(permit);
     throttle.leave(permit, true);
   }
@@ -156,8 +156,8 @@ test("a commit isn't sent to a busy node with less time than the reads took", as
   await using _ = cluster;
   const permit = throttle.tryEnter(timeoutMs);
   await cluster.advance(600);
-  throttle.pause(permit, true);
-  throttle.pause(permit, false);
+  throttle.enterState(permit, "paused");
+  throttle.enterState(permit, "open");
   throttle.checkCommit(permit);
   transport.busyAtMs = cluster.clock.now();
   expect(() => throttle.checkCommit(permit)).toThrow("wasn't sent");
