@@ -79,12 +79,14 @@ test("a dry run says how far each log reaches, even one that no checkpoint has",
   expect(shown.text).toMatch(/orders: .* at least 3 and at most 5$/m);
 });
 
-test("a dry run prints a bounded number of logs, and reads a report without any", async () => {
+test("a dry run prints a bounded number of logs, and refuses a report without any", async () => {
   const { text } = await run("recover", "--data-dir", dataDir, "--dry-run", "--json");
   const { logs, ...older } = JSON.parse(text).directories[0];
   const many = { ...older, nodeId: "b", logs: Array.from({ length: 500 }, () => logs[0]) };
   const report = join(scratch, "report.json");
-  writeFileSync(report, JSON.stringify({ directories: [older, many] }));
+  writeFileSync(report, JSON.stringify({ directories: [older] }));
+  expect((await run("recover", "--peer-report", report, "--dry-run")).code).not.toBe(0);
+  writeFileSync(report, JSON.stringify({ directories: [many] }));
   const shown = await run("recover", "--peer-report", report, "--dry-run");
   expect(shown.text.match(/orders: /g)).toHaveLength(20);
   expect(shown.text).toContain("480 more logs");
