@@ -1,6 +1,7 @@
 /** What a client holds back at a node that says that it's busy. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
+import { present } from "../../../../src/common/assert.js";
 import { BusySignal } from "../../../../src/common/busy-signal.js";
 import type { ProglogError } from "../../../../src/index.js";
 import { TestCluster } from "../../../../src/testing/index.js";
@@ -27,7 +28,9 @@ test.each(["update", "transaction"] as const)("slow functions hold no %s back", 
   const codes: string[] = [];
   const ends = [];
   for (let nth = 0; nth < 100; nth += 1) {
-    ends.push(calls[kind](`k${nth}`).catch(({ code }: ProglogError) => codes.push(code)));
+    ends.push(
+      calls[kind](`k${nth}`).catch((error: unknown) => codes.push((error as ProglogError).code)),
+    );
     await cluster.advance(50);
   }
   await cluster.advance(3000);
@@ -44,7 +47,8 @@ test.each([
   const log = client.log("a", { create: { keys: true } });
   await log.produce("1", { key: "k" });
   // The node now serves 100 plain transactions a second.
-  (cluster.node("n1") as unknown as SimulatedNode).life!.process.messageMs = 5;
+  const { process } = cluster.node("n1") as unknown as SimulatedNode;
+  present(process, "the node runs").messageMs = 5;
   const sell = async (key: string, isInner = false): Promise<void> =>
     client.transaction(
       async (tx) => {
@@ -58,7 +62,7 @@ test.each([
   const outcomes: unknown[] = [];
   const ends = [];
   for (let nth = 0; nth < 2400; nth += 1) {
-    const ended = sell(`k${nth}`).catch(({ outcome }: ProglogError) => outcome);
+    const ended = sell(`k${nth}`).catch((error: unknown) => (error as ProglogError).outcome);
     ends.push(ended.then((outcome) => nth >= 1200 && outcomes.push(outcome ?? "done")));
     await cluster.advance(1000 / 300);
   }

@@ -16,7 +16,7 @@ async function start() {
     for (let nth = 0; nth < rate * seconds; nth += 1) {
       openCount += 1;
       void call(`k${count++}`)
-        .catch(({ code }: ProglogError) => codes.push(code))
+        .catch((error: unknown) => codes.push((error as ProglogError).code))
         .finally(() => (openCount -= 1));
       await cluster.advance(1000 / rate);
     }
