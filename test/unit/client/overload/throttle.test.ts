@@ -110,6 +110,15 @@ test("if nothing answers, no call is held back", async () => {
   expect(held(await offer(200, 4))).toBe(0);
 });
 
+test("a burst stops before its first timeout if a busy node falls silent", async () => {
+  const { cluster, transport, server, offer } = await start();
+  await using _ = cluster;
+  transport.busyAtMs = cluster.clock.now();
+  Object.assign(server, { callMs: 0, delayMs: () => Infinity });
+  const calls = await offer(500, 0.8);
+  expect(calls.length - held(calls)).toBeLessThan(100);
+});
+
 test("the limit ends when the mark is forgotten", async () => {
   const { cluster, server, offer } = await start();
   await using _ = cluster;
