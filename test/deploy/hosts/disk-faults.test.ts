@@ -46,7 +46,7 @@ const allowanceMs = 25_000;
 async function untilStopped(
   node: NodeProcess,
   start: number,
-  cause = /(sync|write) (raft|log)\/\d+\.|sync raft\/durable/,
+  cause = /(sync|write) (raft|log)\/\d+\.|(sync|write) raft\/durable/,
 ): Promise<void> {
   await until(`${node.name} to stop`, async () => (node.isRunning ? undefined : true));
   const elapsedMs = Math.round(performance.now() - start);

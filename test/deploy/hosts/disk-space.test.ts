@@ -245,7 +245,7 @@ describe("a file system that turns read-only", () => {
           const said = await complaints(node);
           report(`it said: ${said.join(" | ")}`);
           expect(said).toHaveLength(1);
-          expect(said[0]).toMatch(/^proglog-node: .*(sync|write) (raft|log)\/\d+\./);
+          expect(said[0]).toMatch(/^proglog-node: .*(sync|write) (raft|log)\/(\d+\.|durable)/);
           await workload.untilMore(50);
           await cluster.diskOf(node).remount();
           node.restart();

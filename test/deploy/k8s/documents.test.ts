@@ -29,6 +29,9 @@ function commandsIn(text: string): string[] {
 const stories: string[][] = [];
 for (const [block] of read(page).matchAll(/^( *)```sh\n[^]*?^\1```$/gm)) {
   if (block.includes("helm install")) stories.push([]);
+  // Turning TLS on starts from an open release.
+  if (block.includes("tls.secretName=log-tls --set tls.mode=accept"))
+    stories.push(["helm install log deploy/helm/proglog --set allowUnauthenticated=true"]);
   stories.at(-1)?.push(...commandsIn(block));
 }
 

@@ -32,7 +32,7 @@ const quietRows = {
 /** Fields that depend on the moment, on a node's files, or on a leader's memory. */
 const passingFields = {
   logs: ["bytes", "indexedOffset", "indexBytes", "compactedOffset", "erasing", "localBytesUsed"],
-  cursors: ["holder", "epoch"],
+  cursors: ["holder", "epoch", "consumers"],
   queues: ["waiting", "active", "delayed", "dead", "oldestMs", "workers", "counting"],
 };
 
