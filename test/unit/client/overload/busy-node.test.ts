@@ -47,8 +47,8 @@ test.each([
   const log = client.log("a", { create: { keys: true } });
   await log.produce("1", { key: "k" });
   // The node now serves 100 plain transactions a second.
-  const { process } = cluster.node("n1") as unknown as SimulatedNode;
-  present(process, "the node runs").messageMs = 5;
+  const { life } = cluster.node("n1") as unknown as SimulatedNode;
+  present(life, "the node runs").process.messageMs = 5;
   const sell = async (key: string, isInner = false): Promise<void> =>
     client.transaction(
       async (tx) => {
