@@ -14,7 +14,7 @@ import { ProglogError } from "../../common/errors.js";
  * a Compose network does.
  */
 const privateName =
-  /^[^.]*$|\.(?:localhost|localdomain|local|internal|svc|lan|home|corp|test|home\.arpa|[^._]*_[^.]*)$/;
+  /^[^.]*$|\.(?:local(?:host|domain)?|internal|svc|lan|home|corp|test|home\.arpa|[^._]*_[^.]*)$/;
 
 class ForeignHostError extends ProglogError {
   constructor(name: string) {

@@ -128,11 +128,11 @@ test.each([true, false])(
     const { cluster, log } = await start();
     await log.produceBatch(Array<string>(11).fill("x"));
     let counts: object | undefined;
-    // With this lease, no renewal is due meanwhile.
-    for await (const record of cluster
-      .client({ discovery })
-      .log("jobs")
-      .consume({ cursor: "c", leaseMs: 300_000, limit: 11 })) {
+    const client = cluster.client({ discovery });
+    // Renewals are due at every fifth second of the client's clock, which starts at 2 s.
+    await cluster.advance(3000);
+    const terms = { cursor: "c", leaseMs: 30_000, limit: 11 };
+    for await (const record of client.log("jobs").consume(terms)) {
       await record.commit();
       counts ??= watchCalls();
       await cluster.advance(300);
