@@ -105,12 +105,7 @@ const inMemory = memory === undefined ? {} : { TMPDIR: memory };
  * Simulated disks allocate many buffers. By default, V8 then collects the whole heap again and
  * again, which takes up to a third of the time. With these flags, a process needs over 1 GB instead.
  */
-const rareCollections = [
-  "--initial-old-space-size=512",
-  "--no-memory-reducer",
-  // CI's version. Older ones don't have this flag.
-  ...(process.version.startsWith("v24.") ? ["--external-memory-accounted-in-global-limit"] : []),
-];
+const rareCollections = ["--initial-old-space-size=512", "--no-memory-reducer"];
 
 const collectorFlags = [
   "--max-semi-space-size=64",
@@ -216,7 +211,7 @@ export default defineConfig({
   test: {
     pool: "forks",
     // Keeps the transformed source between runs, which halves the time of a run of a few files.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     // As in the built commands. yargs lays out the help for each command line, which is slow.
     alias: { "string-width": join(import.meta.dirname, "src/cli/text-width.ts") },
     server: { deps: { inline: [/node_modules\/(yargs|cliui|wrap-ansi)\//] } },

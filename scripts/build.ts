@@ -53,7 +53,7 @@ const awsLibrary = "node_modules/@aws-sdk/client-s3";
 const common = {
   absWorkingDir: root,
   platform: "node",
-  target: "node20",
+  target: "node26",
   outbase: "src",
   logLevel: "warning",
 } satisfies BuildOptions;
@@ -181,7 +181,7 @@ function shrinkTypes(): void {
 }
 
 async function writeTypes(): Promise<void> {
-  const words = ["node_modules/typescript/bin/tsc", "--project", "tsconfig.build.json"];
+  const words = ["node_modules/@typescript/native/bin/tsc", "--project", "tsconfig.build.json"];
   const compiler = spawn(process.execPath, words, { cwd: root, stdio: "inherit" });
   await once(compiler, "exit");
   if (compiler.exitCode !== 0) throw new Error("TypeScript couldn't write the types.");

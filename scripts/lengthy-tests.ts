@@ -24,8 +24,6 @@ const alwaysQuick = new Set([
   "unit/storage/commit-log/commit-log",
   "unit/storage/raft-log/raft-log",
 ]);
-/** It tests what only newer versions of Node.js do, and CI runs `lengthy` on 24. */
-const alwaysLengthy = "unit/common/parse-json";
 
 /** Their paths under test/, without `.test.ts`. */
 export function lengthyTests(): string[] {
@@ -43,7 +41,6 @@ export function writeLengthyTests(processorMs: ReadonlyMap<string, number>): voi
     if (ms > quickMsMax && !isCore) names.add(name);
     else names.delete(name);
   }
-  names.add(alwaysLengthy);
   const kept = [...names].filter((name) => existsSync(join(folder, `${name}.test.ts`)));
   writeFileSync(path, `${[heading, ...kept.sort()].join("\n")}\n`);
 }

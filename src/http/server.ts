@@ -209,8 +209,7 @@ export class HttpServer {
   #addShared(count: number): void {
     this.#sharedCount += count;
     const left = this.#host.options.connectionsMax - this.#sharedCount;
-    // For Node.js 20, 0 means no limit.
-    this.#server.maxConnections = left > 0 ? left : -1;
+    this.#server.maxConnections = Math.max(0, left);
   }
 
   /**

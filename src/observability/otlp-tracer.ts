@@ -28,16 +28,16 @@ import {
   TraceExporterMetricsHelper,
 } from "@opentelemetry/otlp-transformer";
 import { defaultResource, resourceFromAttributes } from "@opentelemetry/resources";
-import type { IdGenerator, Sampler, SpanExporter } from "@opentelemetry/sdk-trace-base";
+import type { IdGenerator, Sampler, SpanExporter } from "@opentelemetry/sdk-trace";
 import {
   AlwaysOnSampler,
-  BasicTracerProvider,
   BatchSpanProcessor,
   ParentBasedSampler,
   RandomIdGenerator,
   SamplingDecision,
   TraceIdRatioBasedSampler,
-} from "@opentelemetry/sdk-trace-base";
+  TracerProvider,
+} from "@opentelemetry/sdk-trace";
 
 import type { Clock } from "../common/clock.js";
 import { formatTraceparent, parseTraceparent, tracesMax } from "../common/traceparent.js";
@@ -71,7 +71,7 @@ const reasonLengthMax = 500;
 const driftMsMax = 2;
 
 export class OtlpTracer implements Tracer {
-  readonly #provider: BasicTracerProvider;
+  readonly #provider: TracerProvider;
   readonly #tracer: ApiTracer;
   readonly #ids = new DrawnIds();
   readonly #sampler: Sampler;
@@ -90,13 +90,14 @@ export class OtlpTracer implements Tracer {
     this.#sampler = samplerOf(settings);
     this.#continuesTraces = settings.continuesTraces;
     const own = { "service.name": "proglog", "service.instance.id": instance, ...resource };
-    const processor = new BatchSpanProcessor(reportingExporter(settings.export, logger), {
+    const processor = new BatchSpanProcessor({
+      exporter: reportingExporter(settings.export, logger),
       maxQueueSize: queue.spansMax,
       maxExportBatchSize: queue.batchSpansMax,
       scheduledDelayMillis: queue.delayMs,
       exportTimeoutMillis: queue.timeoutMs,
     });
-    this.#provider = new BasicTracerProvider({
+    this.#provider = new TracerProvider({
       resource: defaultResource().merge(resourceFromAttributes(own)),
       sampler: this.#sampler,
       idGenerator: this.#ids,

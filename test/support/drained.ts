@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
 
-/** Takes all text that a stream has buffered. Since Node.js 26, `read()` returns one chunk. */
+/** Takes all text that a stream has buffered. `read()` returns only one chunk. */
 export function drained(stream: Readable): string {
   const chunks: Buffer[] = [];
   for (let chunk = stream.read(); chunk !== null; chunk = stream.read())

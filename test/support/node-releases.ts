@@ -10,13 +10,11 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
-const quickVersion = "24.21.0";
-
 /**
- * The later lines with long-term support, and the oldest version that the package supports. They
- * are exact, so that a new release of Node.js never changes what a test run does.
+ * The oldest version that the package supports, and the newest. They are exact, so that a new
+ * release of Node.js never changes what a test run does.
  */
-export const nodeVersions = ["22.23.3", quickVersion, "26.10.0", "20.19.0"];
+export const nodeVersions = ["26.1.0", "26.15.1"];
 
 const userCache = process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache");
 const cache = join(userCache, "proglog", "node-releases");
@@ -26,13 +24,6 @@ const name = `node-linux-${process.arch}`;
 
 function programOf(version: string): string {
   return join(cache, version, "node_modules", name, "bin", "node");
-}
-
-/** Node.js 24 if it's cached and this one is older. It runs the simulator a fifth quicker than 20. */
-export function quickNode(): string {
-  const program = programOf(quickVersion);
-  const isOlder = Number.parseInt(process.versions.node) < Number.parseInt(quickVersion);
-  return isOlder && existsSync(program) ? program : process.execPath;
 }
 
 /**

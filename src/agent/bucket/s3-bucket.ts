@@ -98,19 +98,6 @@ function configOf(parts: S3BucketParts): S3ClientConfig & { ignoreCache: true } 
   };
 }
 
-/** On Node.js 20, the first client warns about the library's future releases. Ours is pinned. */
-function quietClient(config: S3ClientConfig): S3Client {
-  const { env } = process;
-  const before = env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"];
-  env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = "true";
-  try {
-    return new S3Client(config);
-  } finally {
-    if (before === undefined) delete env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"];
-    else env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = before;
-  }
-}
-
 /** Replaces the CRC-32 that the library adds. Many stores demand Content-MD5 here. */
 function withMd5(command: DeleteObjectsCommand): DeleteObjectsCommand {
   command.middlewareStack.add(
@@ -156,7 +143,7 @@ export class S3Bucket implements Bucket {
     this.#own = parts.address;
     this.#source = parts.source;
     this.#lane = parts.lane;
-    this.#client = quietClient(configOf(parts));
+    this.#client = new S3Client(configOf(parts));
   }
 
   async put(key: string, buffers: readonly Buffer[], signal: AbortSignal): Promise<void> {

@@ -41,7 +41,7 @@ export function adaptGcToHeap(memoryBytes: number, clock: Clock): void {
   const { least, most } = growthPercent;
   const percent = (100 * growthShare * memoryBytes) / getHeapStatistics().used_heap_size;
   configureGc(Math.round(Math.max(least, Math.min(most, percent))));
-  // From Node.js 24 on, the young generation alone would grow to 128 MiB.
+  // The young generation alone would grow to 128 MiB.
   const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");
   const mayGrow = (young?.space_size ?? 0) < youngShare * memoryBytes;
   setFlagsFromString(`--semi-space-growth-factor=${mayGrow ? 2 : 1}`);

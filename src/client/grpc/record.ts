@@ -79,7 +79,7 @@ export class ConsumedRecord {
    * it with `new Uint8Array(value)`. Otherwise, all records that arrived with it stay in memory.
    * `Buffer.from` isn't enough, because its copies share memory too.
    *
-   * A value of at least 4 KiB (32 KiB in newer Node.js) has memory of its own, so you can transfer
+   * A value of at least 32 KiB has memory of its own, so you can transfer
    * it to a worker thread. Smaller values can only be copied.
    */
   readonly value: Buffer;

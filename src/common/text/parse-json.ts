@@ -1,7 +1,7 @@
 /**
  * A wrapper for `JSON.parse` that avoids a V8 bug with property names, many of which users choose.
  *
- * V8 in Node.js 24.21 and 26.10 compares a name as it's written with the names that it has seen
+ * V8 in Node.js 26.10 compares a name as it's written with the names that it has seen
  * before. So after `{"x\\":1}`, it reads `{"x\"":1}` as the same object. Only names with escapes
  * go wrong, and this file keeps those away from it.
  */

@@ -2,7 +2,7 @@
  * Checks that UTF-8 bytes are JSON, and copies them without the space between tokens.
  *
  * JSON.parse can't do this job. It builds every value in one long step, it turns 9007199254740993
- * into ...992 and 1.0 into 1, and not every version of Node.js says where a fault is.
+ * into ...992 and 1.0 into 1, and it doesn't always say where a fault is.
  */
 import type { Steps } from "../../common/work-budget.js";
 

@@ -88,7 +88,6 @@ async function produce(
   const mayWait = waitsForReplication(append.writeConcern);
   gate.enter(append.bytes, mayWait);
   // If the node stops, the append stops waiting for more copies, so its client gets an answer.
-  // On Node.js 20, `AbortSignal.any` would leave a reference in `closing` for each call.
   const gone = mayWait ? linkedAbort(signal, gate.closing) : undefined;
   try {
     const appendRequest = { ...appendRequestFrom([append], isForwarded), span };

@@ -38,8 +38,8 @@ const resetsMax = { streamResetBurst: 100_000, streamResetRate: 10_000 };
 /**
  * Lets clients cancel many calls. If a client resets too many streams, Node.js ends the whole
  * connection, with all other calls on it. By default, Node.js allows 1000 resets at once and then
- * 33 a second. Node.js 20 has no option for this limit. proglog's own clients stay below the
- * default limit (wire/connection-pool.ts).
+ * 33 a second. A proxy may have such a limit too, so proglog's own clients stay below it
+ * (wire/connection-pool.ts).
  *
  * Call it before `bindAsync`.
  */

@@ -27,7 +27,8 @@ const repository = join(import.meta.dirname, "../../..");
 const dockerfile = readFileSync(join(repository, "deploy", "Dockerfile"), "utf8");
 const [, baseImage = "", baseLine = ""] =
   /^ARG NODE_IMAGE=(node:(\d+)\S*)$/m.exec(dockerfile) ?? [];
-const baseVersion = nodeVersions.find((version) => version.startsWith(`${baseLine}.`)) ?? baseLine;
+const baseVersion =
+  nodeVersions.findLast((version) => version.startsWith(`${baseLine}.`)) ?? baseLine;
 const packageImage = "proglog-package";
 const manifest = JSON.parse(readFileSync(join(repository, "package.json"), "utf8")) as {
   version: string;

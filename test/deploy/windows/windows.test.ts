@@ -2,7 +2,15 @@
  * Development on Windows, as far as Wine can show it: npm builds the package, and a local cluster
  * serves the clients and stops on Ctrl-C. The JavaScript of the dependencies is this machine's.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -28,7 +36,13 @@ function copyProject(project: string): void {
   for (const name of sources) cpSync(join(root, name), join(project, name), { recursive: true });
   // A fresh clone has no generated code.
   rmSync(join(project, "src", "gen"), { recursive: true, force: true });
-  symlinkSync(join(root, "node_modules"), join(project, "node_modules"));
+  // TypeScript looks for its program in the folders above its own files, so it needs a copy here.
+  const compiler = join("node_modules", "@typescript", "native");
+  cpSync(join(root, compiler), join(project, compiler), { recursive: true });
+  for (const name of readdirSync(join(root, "node_modules"))) {
+    if (name === "@typescript") continue;
+    symlinkSync(join(root, "node_modules", name), join(project, "node_modules", name));
+  }
   cpSync(join(import.meta.dirname, "program.mjs"), join(project, "program.mjs"));
 }
 

@@ -1,6 +1,6 @@
 /**
  * One cluster whose nodes run on different versions of Node.js: the oldest that the package
- * supports, and every later line with long-term support. Each version leads, crashes and recovers.
+ * supports, and the newest. Each version leads, crashes and recovers.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -20,7 +20,7 @@ import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { nodeRelease, nodeVersions as versions } from "../../support/node-releases.js";
-import { canAllowResets, survivesResets } from "../../unit/rpc/resets.js";
+import { survivesResets } from "../../unit/rpc/resets.js";
 
 const cluster = new TestCluster();
 showLogsOnFailure(() => cluster);
@@ -54,7 +54,7 @@ async function programsFor(context: TestContext): Promise<string[]> {
 
 test("the package needs the oldest tested version of Node.js, and the image has the newest", () => {
   const { engines } = JSON.parse(read("package.json")) as { engines: { node: string } };
-  expect(`${engines.node}.0`).toBe(`>=${versions.toSorted()[0]}`);
+  expect(`${engines.node}.0`).toBe(`>=${versions[0]}`);
   const newest = Math.max(...versions.map((version) => Number.parseInt(version)));
   expect(read("deploy/Dockerfile")).toContain(`\nARG NODE_IMAGE=node:${newest}-`);
 });
@@ -85,7 +85,6 @@ test(`a cluster works on Node.js ${versions.join(", ")} at the same time`, async
   await cluster.untilVoters(nodes.length);
 
   for (const [at, version] of versions.entries()) {
-    if (!canAllowResets(version)) continue;
     expect(await survivesResets(cluster.node(at).rpcAddr, 2000), version).toBe(true);
   }
 

@@ -234,7 +234,7 @@ test.each([
   ["nodenext --skipLibCheck", ["main.mts", "main.ts"]],
 ])("TypeScript finds the types with --module %s", async (settings, files) => {
   for (const file of files) writeFileSync(join(app, file), typed);
-  const compiler = join(root, "node_modules", "typescript", "bin", "tsc");
+  const compiler = join(root, "node_modules", "@typescript", "native", "bin", "tsc");
   const types = ["--typeRoots", join(root, "node_modules", "@types"), "--types", "node"];
   const flags = `--noEmit --strict --target es2023 --skipDefaultLibCheck --module ${settings}`;
   const printed = await node(compiler, ...flags.split(" "), ...types, ...files).catch(

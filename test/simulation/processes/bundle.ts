@@ -11,7 +11,6 @@ import { join, relative } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "esbuild";
 
-import { quickNode } from "../../support/node-releases.js";
 import { withEdits } from "../mutants/mutant.js";
 import type { Edit } from "../mutants/mutant.js";
 
@@ -49,7 +48,7 @@ export class Bundle {
       packages: "external",
       platform: "node",
       format: "esm",
-      target: "node20",
+      target: "node26",
       logLevel: "silent",
       plugins: [planting],
     });
@@ -59,7 +58,6 @@ export class Bundle {
     const execArgv = ["--max-semi-space-size=64", "--single-threaded-gc"];
     const output = options.silent === true ? "ignore" : "inherit";
     const child = fork(this.#file, {
-      execPath: quickNode(),
       execArgv,
       env: options.env,
       stdio: [output, output, output, "ipc"],

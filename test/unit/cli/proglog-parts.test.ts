@@ -3,7 +3,7 @@
  */
 import { Writable } from "node:stream";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import {
@@ -33,7 +33,7 @@ async function lines(chunks: readonly string[], bytesMax = 1000): Promise<string
 describe("lines", () => {
   test("don't depend on how the bytes are split into chunks", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.stringMatching(/^[ab\r]{0,5}$/)),
         fc.array(fc.integer({ min: 1, max: 7 }), { minLength: 1 }),
         async (texts, cuts) => {

@@ -1,5 +1,5 @@
 /** Incremental JSON encoding and parsing give the same results as doing it all at once. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { parseInSteps, stringifyInSteps } from "../../../src/common/incremental-json.js";
@@ -16,8 +16,8 @@ function parsed(text: string): { value: unknown; stepCount: number } {
   }
 }
 
-test("any value is written and read as JSON.stringify and JSON.parse do", () => {
-  fc.assert(
+test("any value is written and read as JSON.stringify and JSON.parse do", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = JSON.stringify(value);
       expect(textsOf(value).join("")).toBe(text);

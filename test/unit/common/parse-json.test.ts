@@ -1,4 +1,4 @@
-/** The first tests fail with a plain `JSON.parse` on Node.js 24.21, where CI runs them. */
+/** The first tests fail with a plain `JSON.parse` on Node.js 26.10. */
 import { expect, test } from "vitest";
 
 import { parseJson } from "../../../src/common/text/parse-json.js";

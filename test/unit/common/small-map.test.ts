@@ -2,13 +2,13 @@
  * `SmallMap` must answer as a `Map` does, after any changes. `CallAbort` must abort as an
  * `AbortController` does.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { CallAbort, onAbort } from "../../../src/common/abort.js";
 import { SmallMap } from "../../../src/common/small-map.js";
 
-test("has the members and the order of a Map", () => {
+test("has the members and the order of a Map", async () => {
   const step = fc.tuple(fc.constantFrom("set", "set", "delete", "clear", "loop"), fc.nat(3));
   const property = fc.property(fc.array(step, { size: "medium" }), (steps) => {
     const maps = [new SmallMap<number, number>(), new Map<number, number>()];
@@ -24,7 +24,7 @@ test("has the members and the order of a Map", () => {
       expect(String(few)).toBe(String(usual));
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test.each([AbortController, CallAbort])("%o runs what is registered when it aborts", (Kind) => {

@@ -41,7 +41,7 @@ describe("the dashboard's files", () => {
   });
 
   test("have scripts that pass type checks", { timeout: 120_000 }, async () => {
-    const compiler = join(root, "node_modules/typescript/bin/tsc");
+    const compiler = join(root, "node_modules/@typescript/native/bin/tsc");
     const options = [compiler, "-p", join(root, "src/dashboard/tsconfig.json")];
     await promisify(execFile)(process.execPath, options);
   });

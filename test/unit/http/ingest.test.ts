@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { gzipSync } from "node:zlib";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
@@ -210,7 +210,7 @@ test("pipelined appends keep their values and order, with any chunks and encodin
   };
   const requests = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 9 })));
   const kinds = fc.constantFrom(...Object.entries(bodies));
-  const property = fc.asyncProperty(kinds, requests, async ([query, bodyOf], all) => {
+  const property = fc.property(kinds, requests, async ([query, bodyOf], all) => {
     const from = gateway.node.endOffset;
     const texts = all.map(([isGzip, size], nth) => {
       const bytes = isGzip ? gzipSync(bodyOf(nth)) : Buffer.from(bodyOf(nth));

@@ -1,7 +1,7 @@
 /**
  * How the gateway checks JSON, finds the position of an error, and converts records in short steps.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import { finish } from "../../../src/common/work-budget.js";
@@ -93,7 +93,7 @@ describe("the place of a fault", () => {
     expect(scanned("{\n  x")).toMatchObject({ line: 2, column: 3 });
   });
 
-  test("exists exactly if JSON.parse refuses the text", () => {
+  test("exists exactly if JSON.parse refuses the text", async () => {
     const token = fc.constantFrom(...Array.from('[]{},:" \n\\u0a1-+.eE'), "null", '"a"', "\\u00e4");
     const edits = fc.tuple(fc.json({ maxDepth: 3 }), fc.nat(), fc.nat(2), fc.array(token));
     const agrees = ([json, place, cut, tokens]: [string, number, number, string[]]): void => {
@@ -106,7 +106,7 @@ describe("the place of a fault", () => {
         else expect(() => JSON.parse(text) as unknown).toThrow();
       }
     };
-    fc.assert(fc.property(edits, agrees), { numRuns: 2000 });
+    await fc.assert(fc.property(edits, agrees), { numRuns: 2000 });
   });
 });
 
@@ -122,8 +122,8 @@ describe("the text of a message", () => {
     expect(valuesOf(text, 5)).toEqual(["1.0", "a,]", '[1,{"b":"}"}]', '{"c":1}', "null"]);
   });
 
-  test("is found for any value, without the space between its tokens", () => {
-    fc.assert(
+  test("is found for any value, without the space between its tokens", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.constantFrom(0, 2), (message, indent) => {
         const text = JSON.stringify({ key: "", message, json: true }, null, indent);
         expect(valuesOf(text)).toEqual([JSON.stringify(message)]);

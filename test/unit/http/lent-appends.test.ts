@@ -1,5 +1,5 @@
 /** Appends with a lent producer: stored once, answered truthfully, and with few producers. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
@@ -223,7 +223,7 @@ test("appends with and without a write concern are sent in the order of their ar
 test("whatever happens to the tries, each answer is true, and nothing is stored twice", async () => {
   const steps = ["new", "new", "turn", "commit", "refuse", "lose", "hide", "late"] as const;
   const script = fc.array(fc.tuple(fc.constantFrom(...steps), fc.nat(3)), { size: "large" });
-  const property = fc.asyncProperty(script, async (all) => {
+  const property = fc.property(script, async (all) => {
     const { sent, stored, apply, sender, turn } = start();
     const delayed: AppendRequest[] = [];
     const results = new Map<string, number | "never">();

@@ -1,7 +1,7 @@
 /** How `?body=` turns bytes into records. */
 import { isUtf8 } from "node:buffer";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { finish } from "../../../src/common/work-budget.js";
@@ -42,7 +42,7 @@ const damaged = fc
     return Buffer.concat([bytes.subarray(0, at), added, bytes.subarray(at)]);
   });
 
-test("each line keeps its bytes, and only objects and arrays are JSON", () => {
+test("each line keeps its bytes, and only objects and arrays are JSON", async () => {
   const line = damaged.filter((bytes) => !bytes.includes("\n") && bytes.at(-1) !== 0x0d);
   const end = fc.constantFrom("\n", "\r\n", "\n\n", "\r\n \t\r\n");
   const rows = fc.array(fc.tuple(mark, line, end));
@@ -52,7 +52,7 @@ test("each line keeps its bytes, and only objects and arrays are JSON", () => {
       lines.map(([, value]) => ({ value, json: parses(value) && /^\s*[[{]/.test(String(value)) })),
     );
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
 test.each([0, 1000, 100_000])("a line with %i spaces is checked to its end", (count) => {
@@ -60,7 +60,7 @@ test.each([0, 1000, 100_000])("a line with %i spaces is checked to its end", (co
   expect(split("lines", `${start}]\n${start}}`).map(({ json }) => json)).toEqual([true, false]);
 });
 
-test("each element keeps its text and its digits, and a string is stored as text", () => {
+test("each element keeps its text and its digits, and a string is stored as text", async () => {
   const property = fc.property(mark, space, fc.array(jsonText), (start, gap, texts) => {
     expect(split("array", `${start}${gap}[${texts.join(`,${gap}`)}${gap}]`)).toEqual(
       texts.map((text) => {
@@ -69,10 +69,10 @@ test("each element keeps its text and its digits, and a string is stored as text
       }),
     );
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
-test("raw keeps any bytes, and array refuses exactly what isn't JSON", () => {
+test("raw keeps any bytes, and array refuses exactly what isn't JSON", async () => {
   const property = fc.property(damaged, (value) => {
     expect(split("raw", value)).toEqual([{ value, json: parses(value) }]);
     expect(split("raw", value, "text/plain")).toEqual([{ value, json: false }]);
@@ -80,7 +80,7 @@ test("raw keeps any bytes, and array refuses exactly what isn't JSON", () => {
       expect(split("array", value)).toHaveLength([JSON.parse(String(value))].flat().length);
     else expect(() => split("array", value)).toThrow(/JSON|UTF-8/);
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
 test.each([65, 100_000])(

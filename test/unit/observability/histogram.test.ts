@@ -1,5 +1,5 @@
 /** The histogram writes what prom-client's does. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as prom from "prom-client";
 import { expect, test } from "vitest";
 
@@ -16,7 +16,7 @@ test.each([undefined, "stage"])(
       fc.double({ min: 0, max: 9, noNaN: true }),
     );
     const observations = fc.array(fc.tuple(fc.constantFrom("a", "b"), value), { minLength: 1 });
-    const property = fc.asyncProperty(observations, async (all) => {
+    const property = fc.property(observations, async (all) => {
       const registry = new prom.Registry();
       const labelNames = label === undefined ? [] : [label];
       const theirs = new prom.Histogram({

@@ -158,8 +158,8 @@ function compare(log: RaftLog, model: NaiveLog): void {
   }
 }
 
-test("gives the same results as a plain list of entries", () => {
-  fc.assert(
+test("gives the same results as a plain list of entries", async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 40, size: "max" }), (steps) => {
       const log = new RaftLog(emptyLogImage);
       const model = new NaiveLog();

@@ -99,7 +99,7 @@ test("a follower keeps up if its last lap and the current one are short", () => 
   expect([lap(21, 120), lap(31, 121)]).toEqual([false, true]);
 });
 
-test("matchIndex never falls and stays below nextIndex after any sequence of calls", () => {
+test("matchIndex never falls and stays below nextIndex after any sequence of calls", async () => {
   const step = fc.oneof(
     fc.record({ type: fc.constant("acknowledge" as const), index: fc.nat(30) }),
     fc.record({ type: fc.constant("sent" as const), index: fc.nat(5) }),
@@ -107,7 +107,7 @@ test("matchIndex never falls and stays below nextIndex after any sequence of cal
     fc.record({ type: fc.constant("replicate" as const), index: fc.constant(0) }),
     fc.record({ type: fc.constant("snapshot" as const), index: fc.nat(30) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40, size: "max" }), (steps) => {
       const progress = new Progress(5, 0, limits);
       let known = 0;

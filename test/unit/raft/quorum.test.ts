@@ -66,8 +66,8 @@ describe("a quorum", () => {
   });
 });
 
-test("quorumValue returns the highest value that a quorum has reached", () => {
-  fc.assert(
+test("quorumValue returns the highest value that a quorum has reached", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(9), { minLength: 1, maxLength: 7 }), (values) => {
       const voters = values.map((_, at) => member(String(at)));
       const value = quorumValue(voters, (id) => values[Number(id)] ?? 0);

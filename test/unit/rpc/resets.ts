@@ -14,12 +14,6 @@ export async function ping(session: ClientHttp2Session): Promise<void> {
   });
 }
 
-/** True if this version of Node.js has an option for the number of resets. */
-export function canAllowResets(version: string): boolean {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  return major > 22 || (major === 22 && minor >= 10);
-}
-
 /** True if a connection survives this many streams that the client resets. */
 export async function survivesResets(
   address: string,

@@ -1,5 +1,5 @@
 /** Which JWTs are accepted, what they may do, and when their auth contexts end. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SignJWT, UnsecuredJWT } from "jose";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { parse } from "yaml";
@@ -264,7 +264,7 @@ test("a narrowed token may do exactly what both its entry and its claim allow", 
   const logs = fc.option(fc.subarray(["*", "a", "a*", "ab", "ab*", "b"]), { nil: undefined });
   const grant = fc.record({ right: fc.constantFrom(...rights.slice(0, 3)), logs });
   await fc.assert(
-    fc.asyncProperty(grant, grant, async (entry, proglog) => {
+    fc.property(grant, grant, async (entry, proglog) => {
       const found = await world([{ ...pages, ...entry }]).permissionsOf(shopToken({ proglog }));
       for (const [rank, needed] of rights.entries()) {
         for (const log of ["a", "a~1", "ab", "abc", "b", "c"]) {

@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import {
@@ -80,7 +80,7 @@ describe("a frame", () => {
     expect(frame.readUInt32BE(12)).toBe(crc32(Buffer.from("body")));
   });
 
-  test("can be read at any position with the fields that were written", () => {
+  test("can be read at any position with the fields that were written", async () => {
     const text = fc.uint8Array({ maxLength: 300 }).map((bytes) => Buffer.from(bytes));
     const u53 = fc.maxSafeNat();
     const header = fc.record({
@@ -93,7 +93,7 @@ describe("a frame", () => {
       count: fc.nat(0xffffffff),
       log: fc.nat(0xffffffff),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(header, text, text, fc.nat(20), (wanted, preamble, body, units) => {
         const frame = build(wanted, preamble, body);
         const position = units * frameAlignmentBytes;
@@ -136,9 +136,9 @@ describe("a frame", () => {
     expect(isWhole(frame)).toBe(true);
   });
 
-  test("is never found in zeros or in noise", () => {
+  test("is never found in zeros or in noise", async () => {
     expect(readHeader(Buffer.alloc(4096), 0)).toBeUndefined();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 64, maxLength: 256 }), (noise) => {
         const bytes = Buffer.from(noise);
         bytes[4] = 1;

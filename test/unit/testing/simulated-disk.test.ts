@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
@@ -416,7 +416,7 @@ const steps = fc.array(
 
 describe("after any power cut", () => {
   test("each byte and the size are the durable ones or newer ones", async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       steps,
       fc.integer(),
       fc.constantFrom("lose-unsynced" as const, "keep-some" as const),
@@ -461,7 +461,7 @@ describe("after any power cut", () => {
   });
 
   test("a log that only grows keeps its synced prefix, even if sectors are torn", async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(fc.record({ bytes: fc.integer({ min: 1, max: 1500 }), synced: fc.boolean() })),
       fc.integer(),
       fc.constantFrom(...powerCuts),
@@ -495,7 +495,7 @@ describe("after any power cut", () => {
       fc.record({ kind: fc.constant("rename" as const), name, to: name }),
       fc.record({ kind: fc.constant("sync" as const) }),
     );
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(change, { maxLength: 15 }),
       fc.integer(),
       fc.constantFrom(...powerCuts),

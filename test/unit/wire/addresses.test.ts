@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
@@ -32,9 +32,9 @@ test("refuses any other text", () => {
   for (const text of [...texts, ...more]) expect(parseAddress(text), text).toBeUndefined();
 });
 
-test("parses every address that it formats", () => {
+test("parses every address that it formats", async () => {
   const host = fc.oneof(fc.ipV4(), fc.ipV6(), fc.domain());
-  fc.assert(
+  await fc.assert(
     fc.property(host, fc.integer({ min: 0, max: 65535 }), (name, port) => {
       const address = { host: name, port };
       expect(parseAddress(formatAddress(address))).toEqual(address);

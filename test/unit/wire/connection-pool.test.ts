@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { ConnectionPool } from "../../../src/wire/connection-pool.js";
 import { ManualClock } from "../client/manual-clock.js";
 
-/** What a server of Node.js 20 allows. */
+/** What a server with nghttp2's defaults allows. */
 const resetsAllowed = 1000;
 
 /** The statuses of the calls whose stream grpc-js resets. */

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import {
@@ -60,8 +60,8 @@ const wireRequest = fc.record({
   since: fc.option(safe.map(BigInt), { nil: undefined }),
 });
 
-test("batch requests are encoded and decoded like in the generated codec", () => {
-  fc.assert(
+test("batch requests are encoded and decoded like in the generated codec", async () => {
+  await fc.assert(
     fc.property(wireRequest, (message) => {
       const wire = Buffer.from(ProduceBatchRequest.encode(message).finish());
       const { expectedOffset, producerId, sequence, copies, allCopies, log } = message;
@@ -92,8 +92,8 @@ test("batch requests are encoded and decoded like in the generated codec", () =>
   );
 });
 
-test("receipts are encoded and decoded like in the generated codec", () => {
-  fc.assert(
+test("receipts are encoded and decoded like in the generated codec", async () => {
+  await fc.assert(
     fc.property(u64, safe, u32, safe, fc.boolean(), (id, offset, count, timestampMs, duplicate) => {
       const message = { id, offset: BigInt(offset), count, timestampMs: BigInt(timestampMs) };
       const wire = Buffer.from(
@@ -162,8 +162,8 @@ test("errors of batches are encoded and decoded like in the generated codec", ()
   expect(encodeBatchResponse({ id: 300, error }).equals(wire)).toBe(true);
 });
 
-test("consumed batches are encoded like in the generated codec", () => {
-  fc.assert(
+test("consumed batches are encoded like in the generated codec", async () => {
+  await fc.assert(
     fc.property(safe, u32, safe, bytes, (offset, count, timestampMs, records) => {
       const message = { offset: BigInt(offset), count, timestampMs: BigInt(timestampMs), records };
       const wire = Buffer.from(ConsumeBatchesResponse.encode(message).finish());
@@ -223,8 +223,8 @@ test("a producer's id in a ProduceRequest is decoded unchanged, or refused if it
   }
 });
 
-test("any bytes are decoded or refused as invalid-request", () => {
-  fc.assert(
+test("any bytes are decoded or refused as invalid-request", async () => {
+  await fc.assert(
     fc.property(bytes, (wire) => {
       try {
         decodeBatchRequest(wire);

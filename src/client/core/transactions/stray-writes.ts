@@ -2,18 +2,12 @@
  * Warns of a stray write: an append, job or transaction that a transaction's function starts
  * through the client instead of through `tx`. It commits on its own, and again in each run.
  *
- * Only `AsyncLocalStorage` can distinguish such a write from an unrelated concurrent one. On
- * Node.js 20, it slows down every promise of the process. So there is one instance, which is
- * enabled only while a watched function runs, and a client watches only its first transactions
- * (ADR-0110). It watches the others only while it holds calls back, so that the calls inside them
- * don't queue as new work (ADR-0122).
+ * Only `AsyncLocalStorage` can distinguish such a write from an unrelated concurrent one
+ * (ADR-0110). It also shows which calls finish a transaction's work, and needn't queue (ADR-0122).
  */
 import type { Calls } from "../calls.js";
 import { messageIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
-
-/** How many transactions each client watches. */
-export const watchedTransactionsMax = 1000;
 
 /** One run of a watched function. */
 interface Run {
@@ -27,7 +21,6 @@ interface Run {
 interface Storage {
   run<T>(runs: readonly Run[], work: () => T): T;
   getStore(): readonly Run[] | undefined;
-  disable(): void;
 }
 
 interface StorageModule {
@@ -79,12 +72,7 @@ export class StrayWriteWatch {
   }
 
   end(): void {
-    if (this.#run === undefined || !running.delete(this.#run) || running.size > 0) return;
-    try {
-      storage?.disable();
-    } catch {
-      // workerd doesn't implement this method.
-    }
+    if (this.#run !== undefined) running.delete(this.#run);
   }
 }
 

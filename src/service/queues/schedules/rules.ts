@@ -64,7 +64,7 @@ export class Rules {
 
   #checkZone(timeZone: string): void {
     try {
-      // Only some versions of Node.js take an offset such as +01:00, and any node may lead.
+      // An offset such as +01:00 isn't a zone, and would be wrong for half of the year in many.
       if (/^[a-z][\w+/-]{0,63}$/i.test(timeZone)) return void this.#offsetAt(timeZone, 0);
     } catch {
       // The error below says the same.

@@ -1,7 +1,7 @@
 /** `consume --json | produce --records`: every record reads back, and bad lines are named. */
 import { PassThrough, Readable } from "node:stream";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
@@ -113,7 +113,7 @@ function exported(records: Buffer): string {
 }
 
 test("the line of any record reads back as the same stored bytes", async () => {
-  const property = fc.asyncProperty(stored, async (encoding) => {
+  const property = fc.property(stored, async (encoding) => {
     const records = await encoding;
     const line = exported(records);
     expect(line).not.toMatch(/[\r\n]/);
@@ -124,7 +124,7 @@ test("the line of any record reads back as the same stored bytes", async () => {
 });
 
 test("random records, Kafka's among them, are the same after an import and an export", async () => {
-  const records = await Promise.all(fc.sample(stored, { seed: 48, numRuns: 500 }));
+  const records = await Promise.all(await fc.sample(stored, { seed: 48, numRuns: 500 }));
   const file = records.map((one) => `${exported(one)}\n`).join("");
   const { code, complaints, lines } = await imported(Buffer.from(file));
   expect([code, complaints]).toEqual([0, ["500 records are in the log, at offsets 0 to 499."]]);

@@ -6,7 +6,7 @@ import { HttpClient } from "../../../../src/client/http.js";
 test("a wait names its process", async () => {
   const asked: string[][] = [];
   const send: typeof fetch = async (input) => {
-    const { pathname, searchParams } = new URL(input);
+    const { pathname, searchParams } = new URL(input as string);
     if (!pathname.endsWith("/jobs/7")) return Response.json({ id: 1, name: "q" });
     asked.push([...searchParams.keys()]);
     return Response.json({ offset: 7, state: "dead" });

@@ -1,5 +1,5 @@
 /** Records that are encoded one behind the other, and appends made from them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import {
@@ -10,7 +10,7 @@ import type { Encoded } from "../../../../src/client/grpc/produce/encoded-record
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 
-test("any selection of calls gives exactly their records, in order", () => {
+test("any selection of calls gives exactly their records, in order", async () => {
   const call = fc.record({
     values: fc.array(fc.integer({ min: 0, max: 100_000 }), { minLength: 1, maxLength: 3 }),
     isLeftOut: fc.boolean(),
@@ -31,7 +31,7 @@ test("any selection of calls gives exactly their records, in order", () => {
     }
     expect(joinRecords(places).equals(Buffer.concat(expected))).toBe(true);
   });
-  fc.assert(check, { numRuns: 50 });
+  await fc.assert(check, { numRuns: 50 });
 });
 
 test("the records of many calls in a row aren't copied", () => {

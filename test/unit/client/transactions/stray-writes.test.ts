@@ -4,7 +4,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { watchedTransactionsMax } from "../../../../src/client/core/transactions/stray-writes.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import type { Client } from "../../../../src/index.js";
 import { range, simulated, textsOf, withHttp } from "../pipelines/fixture.js";
@@ -135,30 +134,23 @@ test("a write is stray even inside a transaction of another client", async () =>
   expect([outer.warnings.length, inner.warnings.length]).toEqual([1, 0]);
 });
 
-test("a client watches only its first transactions", async () => {
-  const open = await start("Client");
-  for (const earlier of [watchedTransactionsMax - 1, watchedTransactionsMax]) {
-    const { client, log, warnings } = open();
-    await Promise.all(range(earlier).map(async () => client.transaction(String)));
-    await client.transaction(async () => log.produce("x"));
-    expect(warnings).toHaveLength(watchedTransactionsMax - earlier);
-  }
+test("a stray write is found even after thousands of transactions", async () => {
+  const { client, log, warnings } = (await start("Client"))();
+  await Promise.all(range(2000).map(async () => client.transaction(String)));
+  await client.transaction(async () => log.produce("x"));
+  expect(warnings).toHaveLength(1);
 });
 
-test("async context is tracked only while a function runs, even one that hangs", async () => {
+test("async context is read only while a function runs, even one that hangs", async () => {
   const { client, log } = (await start("HttpClient"))();
-  const run = vi.spyOn(AsyncLocalStorage.prototype, "run");
-  const getStore = vi.spyOn(AsyncLocalStorage.prototype, "getStore");
-  const disable = vi.spyOn(AsyncLocalStorage.prototype, "disable");
-  await log.produce("x");
-  expect([run.mock.calls, getStore.mock.calls]).toEqual([[], []]);
   const stop = new AbortController();
   const hung = client.transaction(async () => gate().opened, { signal: stop.signal });
   await client.transaction(String);
-  expect(disable).not.toHaveBeenCalled();
   stop.abort("reason");
   await expect(hung).rejects.toBe("reason");
-  expect(disable).toHaveBeenCalledOnce();
+  const getStore = vi.spyOn(AsyncLocalStorage.prototype, "getStore");
+  await log.produce("x");
+  expect(getStore).not.toHaveBeenCalled();
 });
 
 test.each([

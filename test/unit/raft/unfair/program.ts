@@ -56,4 +56,4 @@ function search({ seed, seconds, focus }: Options): boolean {
 const options = JSON.parse(process.env["PROGLOG_UNFAIR_OPTIONS"] ?? "") as Options;
 const passed = options.plan === "" ? search(options) : repeat(options.plan, options.trace);
 process.exitCode = passed ? 0 : 1;
-process.disconnect();
+process.disconnect?.();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
@@ -166,8 +166,8 @@ function refusalOf(wire: Buffer): string {
 }
 
 describe("the handwritten codec and the generated one", () => {
-  test("decode the same message from the handwritten codec's bytes", () => {
-    fc.assert(
+  test("decode the same message from the handwritten codec's bytes", async () => {
+    await fc.assert(
       fc.property(message, (sent) => {
         const wire = encodeMessage(sent);
         expect(decodeMessage(wire, ends)).toEqual(sent);
@@ -177,8 +177,8 @@ describe("the handwritten codec and the generated one", () => {
     );
   });
 
-  test("carry the sender's time", () => {
-    fc.assert(
+  test("carry the sender's time", async () => {
+    await fc.assert(
       fc.property(message, (sent) => {
         const wire = encodeMessage({ ...sent, wallMs: 1234, clusterMs: 5 });
         expect(ExchangeRequest.decode(wire)).toEqual({
@@ -191,8 +191,8 @@ describe("the handwritten codec and the generated one", () => {
     );
   });
 
-  test("write the same bytes", () => {
-    fc.assert(
+  test("write the same bytes", async () => {
+    await fc.assert(
       fc.property(message, (sent) => {
         const wire = Buffer.from(ExchangeRequest.encode(generated(sent)).finish());
         expect(decodeMessage(wire, ends)).toEqual(sent);
@@ -205,18 +205,18 @@ describe("the handwritten codec and the generated one", () => {
     );
   });
 
-  test("accept fields in any order, with unknown ones between them", () => {
+  test("accept fields in any order, with unknown ones between them", async () => {
     const unknown = fc.oneof(
       fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }).map((value) => field(100, 0, varint(value))),
       fc.uint8Array({ minLength: 8, maxLength: 8 }).map((bytes) => field(2000, 1, bytes)),
       fc.uint8Array({ minLength: 4, maxLength: 4 }).map((bytes) => field(16, 5, bytes)),
       fc.uint8Array({ maxLength: 40 }).map((bytes) => bytesField(99, Buffer.from(bytes))),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(unknown, { maxLength: 4 }),
         fc.array(unknown, { maxLength: 4 }),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat()),
         (outer, inner, order) => {
           const shuffled = (parts: Buffer[]): Buffer =>
             Buffer.concat(
@@ -257,8 +257,8 @@ describe("the handwritten codec and the generated one", () => {
 });
 
 describe("malformed input", () => {
-  test("is refused if a message is truncated", () => {
-    fc.assert(
+  test("is refused if a message is truncated", async () => {
+    await fc.assert(
       fc.property(message, fc.nat(), (sent, cut) => {
         const wire = encodeMessage(sent);
         const short = wire.subarray(0, cut % wire.length);
@@ -267,8 +267,8 @@ describe("malformed input", () => {
     );
   });
 
-  test("of any kind is refused with a ProglogError", () => {
-    fc.assert(
+  test("of any kind is refused with a ProglogError", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
           decodeMessage(Buffer.from(bytes), ends);

@@ -1,5 +1,5 @@
 import { Metadata, status } from "@grpc/grpc-js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { errorTable, ProglogError } from "../../../../src/common/errors.js";
@@ -156,8 +156,8 @@ test("an unexpected error is logged once, and the client only sees internal", as
   expect(logged[0]?.fields["error"]).toBeInstanceOf(TypeError);
 });
 
-test("a batch's error keeps its fields, its leader and its retry delay", () => {
-  fc.assert(
+test("a batch's error keeps its fields, its leader and its retry delay", async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...codes), fc.option(fc.nat()), (code, retryAfterMs) => {
       const error = new ProglogError(code, "detail", {
         fields,
@@ -170,8 +170,8 @@ test("a batch's error keeps its fields, its leader and its retry delay", () => {
   );
 });
 
-test("an error can be sent with any text", () => {
-  fc.assert(
+test("an error can be sent with any text", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary", maxLength: 5000 }), (text) => {
       const { details, metadata } = statusFrom(new ProglogError("internal", text));
       expect(() => encodeURI(details)).not.toThrow();

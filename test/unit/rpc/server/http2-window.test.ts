@@ -13,7 +13,7 @@ import {
   serverChannelOptions,
 } from "../../../../src/rpc/server/http2-window.js";
 import { channelOptions, windowBytes } from "../../../../src/wire/managed-channel.js";
-import { canAllowResets, ping, survivesResets } from "../resets.js";
+import { ping, survivesResets } from "../resets.js";
 
 const smallWindowBytes = 65_535;
 const chunkBytes = 8192;
@@ -85,13 +85,13 @@ test("grpc-js still needs enlargeServerWindow: without it, a server accepts only
   expect(await acceptedBytes(false)).toBeLessThan(2 * smallWindowBytes);
 });
 
-test("from Node.js 22.10 on, a server lets a client cancel thousands of calls", async () => {
+test("a server lets a client cancel thousands of calls", async () => {
   const server = new Server(serverChannelOptions());
   allowResets(server);
   const address = `127.0.0.1:${String(await bind(server))}`;
   const survives = await survivesResets(address, 3000, RaftService.exchange.path);
   server.forceShutdown();
-  expect(survives).toBe(canAllowResets(process.versions.node));
+  expect(survives).toBe(true);
 });
 
 test("a grpc-js version without the private field http2Servers is reported once", () => {

@@ -1,5 +1,5 @@
 /** What a search matches, and that it takes steps of a limited size. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { spansIn } from "../../../../src/common/api/keys/record-match.js";
@@ -16,7 +16,7 @@ function ordinalsOf(contents: readonly NewContent[], match: Parameters<typeof sp
   );
 }
 
-test("a text matches only within a value: not in keys, headers, lengths or across records", () => {
+test("a text matches only within a value: not in keys, headers, lengths or across records", async () => {
   // Zeros and ones also occur in the lengths and attributes between the values.
   const text = (maxLength: number) =>
     fc.string({ unit: fc.constantFrom(..."aü\0\x01"), maxLength });
@@ -31,7 +31,7 @@ test("a text matches only within a value: not in keys, headers, lengths or acros
     });
     expect(ordinalsOf(contents, { ...match, contains })).toEqual(wanted);
   });
-  fc.assert(property, { seed: 47, numRuns: 1000 });
+  await fc.assert(property, { seed: 47, numRuns: 1000 });
 });
 
 test("a large value is searched in steps, and a text between two steps is found", () => {

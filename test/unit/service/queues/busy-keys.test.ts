@@ -1,7 +1,7 @@
 /** Keys with long backlogs, keys that share a hash, and the leader's limits for them. */
 import { crc32 } from "node:zlib";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 
 import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.js";
@@ -11,8 +11,8 @@ import { delayed, hourMs, named, start } from "./world.js";
 const many = (count: number, job: Job): Job[] => Array<Job>(count).fill(job);
 const slow = { backoffMs: hourMs, backoffMsMax: hourMs, leaseMs: hourMs };
 
-test("the hash of a key is the CRC-32 that stored rows have", () => {
-  fc.assert(
+test("the hash of a key is the CRC-32 that stored rows have", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary" }), (key) => {
       expect(hashOf(keyIdOf({ key }))).toBe(crc32(key) | 0 || 1);
     }),
@@ -108,7 +108,7 @@ test("with any room, every job that may start is given out, and each key keeps i
     fc.constantFrom({ wait: true }, { look: true }, { elect: true }),
   );
   const steps = fc.array(step, { minLength: 20, maxLength: 60 });
-  const property = fc.asyncProperty(fc.constantFrom(1, 4, 1000), steps, async (room, all) => {
+  const property = fc.property(fc.constantFrom(1, 4, 1000), steps, async (room, all) => {
     const world = await start({ ...slow, attempts: 1000 });
     world.limit(room, 10_000);
     /** The unfinished jobs. Those that aren't due become due at the next `wait`. */

@@ -1,5 +1,5 @@
 /** Fairness between the tenants of a queue, their limits, and the leader's bounds for them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 
 import { JobReader } from "../../../../src/service/queues/job-reader.js";
@@ -195,7 +195,7 @@ test("with any memory, each start follows the rules, and every job runs", async 
   );
   const steps = fc.array(step, { minLength: 20, maxLength: 50 });
   const shape = fc.tuple(fc.constantFrom(1, 40, 100_000), fc.constantFrom(0, 1, 3));
-  const property = fc.asyncProperty(shape, steps, async ([room, tenantActiveMax], all) => {
+  const property = fc.property(shape, steps, async ([room, tenantActiveMax], all) => {
     const world = await start({ ...fair, tenantActiveMax, attempts: 1000 });
     world.limit(room, 100_000);
     const jobs = new Map<number, { key: string | null; isDue: boolean; isRetry: boolean }>();

@@ -1,5 +1,5 @@
 /** Cursors against a model, and appends that move them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
@@ -45,8 +45,8 @@ const change: fc.Arbitrary<CursorChange> = fc.oneof(
   fc.record({ type: fc.constant("delete" as const), cursor: fc.integer({ min: 1, max: 4 }) }),
 );
 
-test("only the newest holder moves a claimed cursor, never back or beyond the end", () => {
-  fc.assert(
+test("only the newest holder moves a claimed cursor, never back or beyond the end", async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 60, size: "max" }), (changes) => {
       const table = tableOf();
       for (const [at, one] of changes.entries()) {

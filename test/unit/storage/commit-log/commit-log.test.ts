@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
@@ -129,7 +129,7 @@ describe.each(disks)("a commit log on %s", (_name, onDisk) => {
 describe("a commit log", () => {
   test("returns the same records as a plain list for any range", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1, maxLength: 40 }),
         fc.array(fc.tuple(fc.nat(), fc.nat(5000)), { maxLength: 20 }),
         fc.constantFrom(0, 500, 100_000),

@@ -1,17 +1,17 @@
 /** Where entries are stored, after any cuts at both ends. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { EntryLocations } from "../../../../src/storage/raft-log/entry-locations.js";
 
 type Step = readonly ["append" | "cut" | "drop", number];
 
-test("has the entries of a plain list after any steps", () => {
+test("has the entries of a plain list after any steps", async () => {
   const step: fc.Arbitrary<Step> = fc.tuple(
     fc.constantFrom("append", "append", "cut", "drop"),
     fc.nat(2000),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const places = new EntryLocations();
       let wanted = new Map<number, number>();

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import { DamageError } from "../../../../src/storage/damage.js";
@@ -206,7 +206,7 @@ describe("a Raft log", () => {
       { weight: 1, arbitrary: fc.constant({ reopen: true }) },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 40 }), async (steps) => {
         const disk = quickDisk();
         const model = new JournalModel();
         let term = 1;

@@ -1,5 +1,5 @@
 /** The planned times of schedules, daylight saving included, and the errors for wrong rules. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import type { ScheduleRule } from "../../../../../src/common/api/queues/schedules.js";
@@ -34,7 +34,7 @@ test.each([
   expect(times({ cron, timeZone }, after, expected.length)).toEqual(expected);
 });
 
-test("the next time is the first minute that matches, on any day of the year", () => {
+test("the next time is the first minute that matches, on any day of the year", async () => {
   const list = (min: number, max: number) =>
     fc.option(fc.uniqueArray(fc.integer({ min, max }), { minLength: 1, maxLength: 3 }), {
       freq: 2,
@@ -63,7 +63,7 @@ test("the next time is the first minute that matches, on any day of the year", (
       expect(new Rules().next({ cron }, seconds * 1000, 0)).toBe(expected);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 3000 });
+  await fc.assert(property, { seed: 1, numRuns: 3000 });
 });
 
 test("an interval keeps its beat, in both directions", () => {
