@@ -200,8 +200,18 @@ function has(claim: unknown, wanted: unknown): boolean {
   );
 }
 
-function nameIn({ subject, subjectAltName = "" }: X509Certificate): string | null {
-  return (/(?:^|, )DNS:([^,]+)/.exec(subjectAltName) ?? /^CN=(.+)$/m.exec(subject))?.[1] ?? null;
+function nameIn(certificate: X509Certificate): string | null {
+  const dnsName = /(?:^|, )DNS:([^,]+)/.exec(alternativeNamesOf(certificate));
+  return (dnsName ?? /^CN=(.+)$/m.exec(certificate.subject))?.[1] ?? null;
+}
+
+/** Some tools write an empty list of these names, for which Node.js throws. */
+function alternativeNamesOf(certificate: X509Certificate): string {
+  try {
+    return certificate.subjectAltName ?? "";
+  } catch {
+    return "";
+  }
 }
 
 export function hashOf(token: string): string {
