@@ -4,7 +4,6 @@
  */
 import { hostname } from "node:os";
 
-import type { Logger } from "../observability/logger.js";
 import { guardedLogger, silentLogger } from "../observability/logger.js";
 import { startNode } from "./node.js";
 import { readAccess } from "./options/access-file.js";
@@ -25,7 +24,7 @@ interface Started {
 /** Checks the options, and starts the node. @throws UsageError, StartError */
 export async function startEmbedded(
   given: Partial<NodeOptions>,
-  logger: Logger = silentLogger,
+  logger = silentLogger,
 ): Promise<Started> {
   const { memoryBytes = containerMemoryBytes() } = given;
   const options = nodeOptions({ ...given, memoryBytes }, hostname());

@@ -5,7 +5,6 @@
  * Invariant: the shares and the reserve together stay within the limit.
  */
 import { readFileSync } from "node:fs";
-import { types } from "node:util";
 
 import type { Logger } from "../observability/logger.js";
 import { StartError } from "./start-error.js";
@@ -29,7 +28,7 @@ export const outOfFilesText = `The process or its host has too many open files. 
 
 /** True if the error, or one of its causes, says that no more files can be opened. */
 export function isOutOfFiles(error: unknown): boolean {
-  if (!types.isNativeError(error)) return false;
+  if (!Error.isError(error)) return false;
   // LevelDB has only the system's message.
   return /\bE[MN]FILE\b|Too many open files/.test(error.message) || isOutOfFiles(error.cause);
 }

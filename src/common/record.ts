@@ -467,7 +467,7 @@ function decodeTexts(record: Decoded, records: Buffer, position: number): number
   else if ((attributes & hasHeaders) !== 0) {
     const count = records.readUInt16BE(at);
     at += 2;
-    const headers: Record<string, string> = Object.create(null) as Record<string, string>;
+    const headers = Object.create(null) as Record<string, string>;
     for (let header = 0; header < count; header += 1) {
       const name = readText();
       headers[name] = readText();

@@ -9,14 +9,8 @@
  * finished spans wait in a queue of limited length, and spans that don't fit are dropped.
  */
 import type { Context, Span as ApiSpan, Tracer as ApiTracer } from "@opentelemetry/api";
-import {
-  createTraceState,
-  ROOT_CONTEXT,
-  SpanKind,
-  SpanStatusCode,
-  trace,
-  TraceFlags,
-} from "@opentelemetry/api";
+import { ROOT_CONTEXT, SpanKind, SpanStatusCode, trace, TraceFlags } from "@opentelemetry/api";
+import { TraceState } from "@opentelemetry/core";
 import { OTLPExporterBase } from "@opentelemetry/otlp-exporter-base";
 import {
   createOtlpHttpExportDelegate,
@@ -284,7 +278,7 @@ class OtlpSpan implements Span {
 /** The caller's span, as the parent of a span on this node. */
 function contextOf({ traceId, spanId, isSampled, state }: TraceContext): Context {
   const traceFlags = isSampled ? TraceFlags.SAMPLED : TraceFlags.NONE;
-  const more = state === undefined ? {} : { traceState: createTraceState(state) };
+  const more = state === undefined ? {} : { traceState: new TraceState(state) };
   const caller = { traceId, spanId, traceFlags, isRemote: true, ...more };
   return trace.setSpanContext(ROOT_CONTEXT, caller);
 }

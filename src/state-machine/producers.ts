@@ -212,7 +212,7 @@ export class Producers {
   constructor(
     states: readonly ProducerRow[],
     clock: Pick<Clock, "now">,
-    limits: ProducerLimits = producerLimits,
+    limits = producerLimits,
     floor?: number,
   ) {
     const keys: ProducerRow[] = [];

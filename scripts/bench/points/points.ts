@@ -47,7 +47,7 @@ export function pointGroups({ only, set }: BenchOptions): Point[][] {
     [clientPoint("logs: produce() to 1", "produce to one log")],
     [clientPoint("logs: produce() to 1000", "produce to many logs")],
   ];
-  const groups: Point[][] = set === "costs" ? costs : usual;
+  const groups = set === "costs" ? costs : usual;
   const wanted = selected(groups.flat(), only);
   return groups
     .map((group) => group.filter((point) => wanted.includes(point)))

@@ -254,7 +254,7 @@ function parseList(
   given: unknown,
   parseItem: (item: unknown) => string | undefined,
 ): readonly string[] | undefined {
-  const list: unknown = typeof given === "string" ? splitList(given) : given;
+  const list = typeof given === "string" ? splitList(given) : given;
   if (!Array.isArray(list) || list.length > listMax) return undefined;
   const items = list.map(parseItem).filter((item) => item !== undefined);
   return items.length < list.length ? undefined : [...new Set(items)];

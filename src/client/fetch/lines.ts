@@ -40,7 +40,7 @@ export function linesFrom(lines: readonly string[], from: number, jumps: GapCaus
   let lastLine = "";
   let gapEnd: number | undefined;
   for (const line of lines) {
-    const shown: unknown = parseJson(line);
+    const shown = parseJson(line);
     const progress = isByKey ? progressOf(shown) : undefined;
     if (progress !== undefined) {
       next = Math.max(next, progress);

@@ -192,7 +192,7 @@ export class HttpLog extends LogBase<
   ): Promise<HttpReceipt> {
     const { after, ifUnchanged } = Object(options) as HttpBatchOptions;
     const isApart = waitsForCopies(options) || (ifUnchanged ?? heldJobOf(after)) !== undefined;
-    const hasWaited = taken !== undefined || isResend in Object(options);
+    const hasWaited = taken !== undefined || isResend in (Object(options) as object);
     const pool = hasWaited ? this.#updates : isApart ? this.#apart : undefined;
     const add = async (move?: Promise<AfterStep>): Promise<HttpReceipt> =>
       pool === undefined

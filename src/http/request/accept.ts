@@ -12,7 +12,7 @@ export function preferredType<T extends string>(
 ): T {
   if (accept === undefined || accept === "*/*" || accept === offered[0]) return offered[0];
   const ranges = accept.split(",", 32).map(parseRange);
-  let best: T = offered[0];
+  let best = offered[0];
   let bestScore = 0;
   for (const type of offered) {
     const score = scoreOf(type, ranges);

@@ -26,7 +26,7 @@ export class NameLookups {
   readonly #waiting: (() => void)[] = [];
   #count = 0;
 
-  constructor(find: Find = findByTheSystem) {
+  constructor(find = findByTheSystem) {
     this.#find = find;
   }
 

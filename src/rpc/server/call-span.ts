@@ -114,7 +114,7 @@ export function traceStreamed(tracer: Tracer, call: Call, isForwarded: boolean):
 
 /** Ends the span of an append that came over a stream. @param failure The code of its error. */
 export function endBatch(span: Span, failure: string | undefined): void {
-  const code: number = failure === undefined ? status.OK : codeOf(failure);
+  const code = failure === undefined ? status.OK : codeOf(failure);
   span.set({ "rpc.status_code": status[code] ?? "UNKNOWN" });
   span.end(faults.has(code) ? failure : undefined);
 }

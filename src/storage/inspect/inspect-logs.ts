@@ -5,7 +5,7 @@
 import { crc32 } from "node:zlib";
 
 import { emptyCheckpoint } from "../checkpoint/checkpoint.js";
-import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
+import type { LogState } from "../checkpoint/checkpoint.js";
 import { isRewrittenIn } from "../commit-log/obsolete-files.js";
 import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
 import {
@@ -28,7 +28,7 @@ import type { Report } from "./inspect-report.js";
 export async function inspectLogs(
   disk: Disk,
   report: Report,
-  checkpoint: Checkpoint = emptyCheckpoint,
+  checkpoint = emptyCheckpoint,
 ): Promise<void> {
   await inspectLog(disk, report, 0, checkpoint);
   const named = checkpoint.named?.logs ?? [];

@@ -293,7 +293,7 @@ describe("what can't be done", () => {
 
   const rsa = (): string => {
     const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
-    return String(privateKey.export({ type: "pkcs8", format: "pem" }));
+    return privateKey.export({ type: "pkcs8", format: "pem" });
   };
   const place = (file: string): string => join(directory, file);
 

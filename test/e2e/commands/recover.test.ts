@@ -154,7 +154,7 @@ describe("a recovery", () => {
     await run(["--data-dir", dataDir, "--yes-i-lose-data", clusterId]);
     const node = await startNode({ ...anywhere, dataDir });
     onTestFinished(async () => node.close());
-    const readiness: unknown = await (await fetch(`http://${node.httpAddr}/readyz?verbose`)).json();
+    const readiness = await (await fetch(`http://${node.httpAddr}/readyz?verbose`)).json();
     const told = { recoveredFrom: [clusterId] };
     expect([readiness, await node.client.cluster.status()]).toMatchObject([told, told]);
     const self = { id: systemRandom.uuid(), name: "lost", rpcAddr: "127.0.0.1:1", httpAddr: "" };

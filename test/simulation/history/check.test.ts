@@ -409,8 +409,8 @@ describe("the checker finds", () => {
 describe("random histories", () => {
   const runs = { numRuns: 300 };
 
-  test("pass if they are true", () => {
-    assertProperty(
+  test("pass if they are true", async () => {
+    await assertProperty(
       property(integer(), (seed) => {
         expect(check(new RandomHistory(seed).make())).toEqual([]);
       }),
@@ -418,9 +418,9 @@ describe("random histories", () => {
     );
   });
 
-  test.each(anomalies)("are rejected if $name", ({ kind, tell }) => {
+  test.each(anomalies)("are rejected if $name", async ({ kind, tell }) => {
     let told = 0;
-    assertProperty(
+    await assertProperty(
       property(integer(), (seed) => {
         const chance = new Chance(seed);
         const pick = <T>(items: readonly T[]): T | undefined =>

@@ -55,6 +55,6 @@ async function link(name: string, terms: LinkOptions, own: Extension): Promise<L
     notAfter: new Date(Date.now() + toDay * dayMs),
     extensions: [own, ...(terms.extensions ?? [])],
   });
-  const key = privateKey.export({ type: "pkcs8", format: "pem" }).toString();
+  const key = privateKey.export({ type: "pkcs8", format: "pem" });
   return { name, privateKey, key, cert: `${made.toString("pem")}\n` };
 }

@@ -12,7 +12,8 @@ import { join } from "node:path";
 
 import { credentials, Metadata } from "@grpc/grpc-js";
 import type { Context, ContextManager } from "@opentelemetry/api";
-import { context, createTraceState, ROOT_CONTEXT, trace } from "@opentelemetry/api";
+import { context, ROOT_CONTEXT, trace } from "@opentelemetry/api";
+import { TraceState } from "@opentelemetry/core";
 import {
   afterAll,
   beforeAll,
@@ -32,7 +33,6 @@ import { LogClient } from "../../../src/gen/log/v1/log.js";
 import { Client, startNode } from "../../../src/index.js";
 import type { EmbeddedNode, NodeOptions } from "../../../src/index.js";
 import { silentLogger } from "../../../src/observability/logger.js";
-import type { Logger } from "../../../src/observability/logger.js";
 import { until } from "../../support/cluster/poll.js";
 import { abstaining } from "../client/fetch/fake-web.js";
 import { TraceCollector } from "../observability/trace-collector.js";
@@ -77,7 +77,7 @@ let directory: string;
 async function start(
   name: string,
   options: Partial<NodeOptions>,
-  logger: Logger = silentLogger,
+  logger = silentLogger,
 ): Promise<EmbeddedNode> {
   const addresses = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
   const dataDir = join(directory, name);
@@ -327,7 +327,7 @@ describe("a cluster", () => {
   test("passes the program's tracestate on, with both clients and through a follower", async () => {
     const tracestate = "ot=th:c,shop=1";
     const caller = { traceId, spanId: callerSpan, traceFlags: 1 };
-    const traceState = createTraceState(tracestate);
+    const traceState = new TraceState(tracestate);
     const active = trace.setSpanContext(ROOT_CONTEXT, { ...caller, traceState });
     context.setGlobalContextManager(new ContextStore());
     onTestFinished(() => context.disable());

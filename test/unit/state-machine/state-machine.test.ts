@@ -11,7 +11,6 @@ import { appendCountMax } from "../../../src/state-machine/producers.js";
 import { StateMachine } from "../../../src/state-machine/state-machine.js";
 import type { Input } from "../../../src/state-machine/state-machine.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
 import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
@@ -27,7 +26,7 @@ interface Node {
   readonly machine: StateMachine;
 }
 
-async function open(disk: SimulatedDisk, checkpoint: Checkpoint = emptyCheckpoint): Promise<Node> {
+async function open(disk: SimulatedDisk, checkpoint = emptyCheckpoint): Promise<Node> {
   const logs = await CommitLogs.open(
     disk,
     manualClock(),

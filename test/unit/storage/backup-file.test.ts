@@ -71,7 +71,7 @@ const batches: readonly RecordBatch[] = [
 
 async function write(
   given: readonly RecordBatch[] = batches,
-  from: BackupOrigin = origin,
+  from = origin,
 ): Promise<{ readonly bytes: Buffer; readonly summary: BackupSummary }> {
   const disk = quickDisk();
   const file = await disk.create("b");

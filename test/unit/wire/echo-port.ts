@@ -8,7 +8,6 @@ import type { AddressInfo, Server, Socket } from "node:net";
 import { onTestFinished } from "vitest";
 
 import type { Caller } from "../../../src/common/caller.js";
-import type { Clock } from "../../../src/common/clock.js";
 import { systemClock } from "../../../src/common/system.js";
 import { secure } from "../../../src/wire/handshake.js";
 import type { TlsFiles } from "../../../src/wire/tls/tls-files.js";
@@ -23,10 +22,7 @@ export interface EchoPort {
 }
 
 /** Starts a port that is closed when the test ends. */
-export async function startPort(
-  tls: TlsFiles | undefined,
-  clock: Clock = systemClock,
-): Promise<EchoPort> {
+export async function startPort(tls: TlsFiles | undefined, clock = systemClock): Promise<EchoPort> {
   const refused: string[] = [];
   const onRefused = (_: string, reason: string): number => refused.push(reason);
   const port = new TlsListener({ tls, protocol: "h2", clock, onRefused });

@@ -32,7 +32,7 @@ async function signedNode(authorityKey: KeyObject, ca: string): Promise<TlsParts
   const publicKey = createPublicKey(privateKey);
   const request = { authorityKey, publicKey, commonName: "node", names: [nodeDnsName] };
   const cert = await makeSigned({ ...request, isServer: true, nowMs: Date.now() });
-  return { ca, cert, key: privateKey.export({ type: "pkcs8", format: "pem" }).toString() };
+  return { ca, cert, key: privateKey.export({ type: "pkcs8", format: "pem" }) };
 }
 
 /** The certificate of an authority with any name, signed with the key of another one. */

@@ -182,9 +182,7 @@ describe("files that can't be used are refused with the reason:", () => {
   test("a key with a passphrase", () => {
     const secret = { format: "pem", cipher: "aes-256-cbc", passphrase: "secret" } as const;
     for (const type of ["pkcs8", "sec1"] as const) {
-      const key = createPrivateKey(node.key)
-        .export({ ...secret, type })
-        .toString();
+      const key = createPrivateKey(node.key).export({ ...secret, type });
       expect(refusal({ ...node, key })).toMatch(/^The key for TLS is protected by a passphrase/);
     }
   });

@@ -109,7 +109,7 @@ function delayHeader(delayMs: unknown): [string, string] {
 function timeHeader(runAt: Date | number | string, clock: Clock): [string, string] {
   // A string without a time zone would mean a different time on each machine.
   const time = typeof runAt === "string" ? parseTimestamp(runAt) : runAt;
-  const isTime = typeof time === "number" || "getTime" in Object(time);
+  const isTime = typeof time === "number" || "getTime" in (Object(time) as object);
   const atMs = isTime ? new Date(time ?? 0).getTime() : Number.NaN;
   if (!(atMs >= 0)) {
     const forms = "a Date, milliseconds since 1970, or a string such as 2030-01-31T12:00:00Z";

@@ -163,6 +163,7 @@ export function heldJobOf(job: unknown): HeldJob<AnyJob> | undefined {
 }
 
 /** One attempt of a job, from its delivery until it is settled. */
+// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- the job's type
 export class HeldJob<Item extends AnyJob> {
   readonly job: Item;
   readonly lease: string;

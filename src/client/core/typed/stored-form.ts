@@ -159,12 +159,12 @@ function differenceOf(one: unknown, other: unknown): Path | undefined {
 }
 
 /** The content of a `Date`, a `Map` or a `URL` isn't in its own fields. */
-function fieldsOf(value: Fields): Fields {
+function fieldsOf(value: object): Fields {
   if (isPlain(value)) return value;
   if (Symbol.iterator in value)
     return Object.fromEntries(Array.from(value as Iterable<unknown>).entries());
   const { toJSON } = value as { readonly toJSON?: unknown };
-  return typeof toJSON === "function" ? { "": toJSON.call(value) as unknown } : value;
+  return typeof toJSON === "function" ? { "": toJSON.call(value) as unknown } : (value as Fields);
 }
 
 /** False for an instance of a class, which may keep its input in a private field. */

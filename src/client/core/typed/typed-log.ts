@@ -112,7 +112,7 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   }
 
   #inputOf(record: TypedInput<Input>): RecordInput {
-    if (!("data" in Object(record)))
+    if (!("data" in (Object(record) as object)))
       throw invalid('Each record of the batch needs a "data" field.');
     // A record that was read can be appended again, although it has more fields.
     const isCopy = "timestampMs" in record;

@@ -15,7 +15,7 @@ import { HistoryRecorder } from "../../../simulation/history/history.js";
 import type { Chance } from "../../../simulation/history/random.js";
 import { briefly, until } from "../../../support/cluster/poll.js";
 import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.js";
-import type { Append, AppendPosition, Form, Identity, Outcome, Told } from "./append.js";
+import type { Append, Form, Identity, Outcome, Told } from "./append.js";
 import type { ProxiedNode } from "./proxies.js";
 
 const copyCount = 4;
@@ -243,6 +243,6 @@ function expectEqual(append: Append, told: readonly Settled[]): void {
 /** An outcome as text, for comparison. */
 export function textOf(outcome: Outcome): string {
   if (outcome.type !== "placed") return outcome.type;
-  const { offset, count, timestampMs }: AppendPosition = outcome.place;
+  const { offset, count, timestampMs } = outcome.place;
   return `${offset} to ${offset + count - 1} at ${timestampMs}`;
 }

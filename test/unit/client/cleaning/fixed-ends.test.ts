@@ -57,7 +57,7 @@ test.each([
 });
 
 test("a page says so even if all records of its range are gone", async () => {
-  const page: unknown = await (await get("compacted", "to=1")).json();
+  const page = await (await get("compacted", "to=1")).json();
   expect(page).toMatchObject({ messages: [], keysMayBeMissing: true });
 });
 

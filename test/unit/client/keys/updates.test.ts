@@ -135,7 +135,7 @@ test.each([{ ifUnchanged: { a: null } }, { ifUnchanged: { a: 7 } }, { lastOffset
   "an update keeps the condition %j about its own key",
   async (terms) => {
     const { stream, appends } = start();
-    await expect(stream.update(() => "x", terms as Terms)).rejects.toMatchObject({
+    await expect(stream.update(() => "x", terms)).rejects.toMatchObject({
       code: "key-changed",
       outcome: "not_applied",
     });

@@ -4,7 +4,6 @@ import { EventEmitter } from "node:events";
 import { status } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import type { Message } from "../../../../src/raft/message.js";
 import type { NodeInfo } from "../../../../src/replica/transport.js";
 import { handshakeMetadata } from "../../../../src/rpc/peer/peer-handshake.js";
 import type { PeerStreamKind } from "../../../../src/rpc/peer/peer-handshake.js";
@@ -63,7 +62,7 @@ function world(inboundCountMax = 8) {
   });
   onTestFinished(async () => transport.close());
   const terms: number[] = [];
-  transport.onMessage(({ term }: Message) => terms.push(term));
+  transport.onMessage(({ term }) => terms.push(term));
   const open = (from = peer, lane: PeerStreamKind = "control"): Call => {
     const metadata = handshakeMetadata({ clusterId: testClusterId, from, to: self.id, lane });
     const call = Object.assign(new Call(), { metadata });
