@@ -144,7 +144,8 @@ import { startNode } from "proglog";
 const { postMessage } = Worker.prototype;
 const answered = new Promise((resolve) => {
   Worker.prototype.postMessage = function (...args) {
-    this.once("message", resolve);
+    // Yarn's module hooks run in a thread too, which is of a subclass.
+    if (this.constructor === Worker) this.once("message", resolve);
     return postMessage.apply(this, args);
   };
 });
@@ -227,14 +228,16 @@ const text: string = client; // the only error
 console.log(json(1), HttpClient, TestCluster, text);
 `;
 
+const compilers = { 6: "typescript/bin/tsc6", 7: "@typescript/native/bin/tsc" };
+
 // The project is CommonJS, so main.ts is too. One run also checks the package's own declarations.
 test.each([
-  ["commonjs --moduleResolution node10 --ignoreDeprecations 6.0 --skipLibCheck", ["main.ts"]],
-  ["node16", ["main.mts", "main.ts"]],
-  ["nodenext --skipLibCheck", ["main.mts", "main.ts"]],
-])("TypeScript finds the types with --module %s", async (settings, files) => {
+  [6, "commonjs --moduleResolution node10 --ignoreDeprecations 6.0 --skipLibCheck", ["main.ts"]],
+  [7, "node16", ["main.mts", "main.ts"]],
+  [7, "nodenext --skipLibCheck", ["main.mts", "main.ts"]],
+] as const)("TypeScript %i finds the types with --module %s", async (version, settings, files) => {
   for (const file of files) writeFileSync(join(app, file), typed);
-  const compiler = join(root, "node_modules", "@typescript", "native", "bin", "tsc");
+  const compiler = join(root, "node_modules", compilers[version]);
   const types = ["--typeRoots", join(root, "node_modules", "@types"), "--types", "node"];
   const flags = `--noEmit --strict --target es2023 --skipDefaultLibCheck --module ${settings}`;
   const printed = await node(compiler, ...flags.split(" "), ...types, ...files).catch(

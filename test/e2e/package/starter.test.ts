@@ -53,10 +53,9 @@ test("the starter is short, and has the versions of packages that this project t
   const files = filesUnder(starter).filter((path) => !path.endsWith(".test.ts"));
   expect(files.map(read).join("").split("\n").length).toBeLessThanOrEqual(300);
   const { dependencies, devDependencies } = JSON.parse(read(`${starter}/package.json`));
-  expect(JSON.parse(read("package.json")).devDependencies).toMatchObject({
-    ...dependencies,
-    ...devDependencies,
-  });
+  const tested = JSON.parse(read("package.json")).devDependencies;
+  const typescript = tested["@typescript/native"].replace("npm:typescript@", "");
+  expect({ ...tested, typescript }).toMatchObject({ ...dependencies, ...devDependencies });
 });
 
 test(
