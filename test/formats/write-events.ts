@@ -80,5 +80,4 @@ try {
 } finally {
   await release.close();
 }
-// Node.js 20 can hang here, although everything is closed.
 process.exit();
