@@ -23,7 +23,7 @@ import { version as typescriptVersion } from "@typescript/native";
 import { version as esbuildVersion } from "esbuild";
 
 const execute = promisify(execFile);
-const nodeVersion = "26.15.1";
+const nodeVersion = "26.15.0";
 /**
  * Windows needs one page at a fixed address, which Debian's Wine doesn't reserve. If Linux happens
  * to put a process's heap there, the process doesn't start. So Wine runs without random addresses.
