@@ -133,6 +133,11 @@ export class Wine {
     // Without --force, npm refuses packages for another system.
     const flags = ["--force", "--no-save", "--ignore-scripts", "--prefer-offline", "--no-audit"];
     await execute("npm", ["install", "--prefix", this.#directory, ...flags, ...packages]);
+    // Wine 8 has VirtualAlloc2, but not the placeholders that V8 asks it for. V8 does without them
+    // if it doesn't find that function, so this copy looks for another name.
+    const program = readFileSync(this.node);
+    program.write("VirtualAlloc_", program.indexOf("VirtualAlloc2"));
+    writeFileSync(this.node, program);
     // npm is JavaScript, so this machine's own copy runs on Windows too.
     const link = (await execute("sh", ["-c", "command -v npm"])).stdout.trim();
     const npm = onWindows(join(dirname(realpathSync(link)), "npm-cli.js"));
