@@ -5,7 +5,7 @@
  * gateway keeps what it has learnt about each log, so that requests for the same log share this
  * knowledge.
  */
-import { endOf, LogReads } from "../client/grpc/consume/log-reads.js";
+import { endOf } from "../client/grpc/consume/log-reads.js";
 import type { WhichLog } from "../client/grpc/node-calls.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
@@ -18,6 +18,7 @@ import type {
   LogsService,
 } from "../service/api.js";
 import { KnownBounds } from "./known-bounds.js";
+import { GatewayReads } from "./reads.js";
 import { GatewayLog } from "./log.js";
 import type { GatewayLogParts } from "./log.js";
 
@@ -38,18 +39,16 @@ export class GatewayLogs implements LogsService {
   /** The records of the default log. */
   readonly default: GatewayLog;
   readonly #parts: GatewayLogParts;
-  readonly #reads: LogReads;
+  readonly #reads: GatewayReads;
   /** The known logs by number, least recently used first. */
   readonly #known = new Map<number, KnownLog>();
   /** Look-ups in progress, by the name of the log. */
   readonly #finding = new Map<string, Promise<LogDescription>>();
 
   constructor(parts: GatewayLogsParts) {
-    const { members, requestTimeoutMs: patienceMs } = parts;
     this.#parts = { ...parts, lane: parts.budget.lane("gateway-reads") };
     this.default = new GatewayLog(this.#parts);
-    const { servers, isAnswering } = members;
-    this.#reads = new LogReads({ ...parts, servers, gateway: { patienceMs, isAnswering } });
+    this.#reads = new GatewayReads(parts);
   }
 
   newProducerId(): string {

@@ -5,9 +5,16 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode, Outcome } from "../../common/errors.js";
+import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 
 export function invalid(detail: string, cause?: unknown): ProglogError {
   return new ProglogError("invalid-request", detail, { cause });
+}
+
+/** The error for a server that didn't answer in time. */
+export function silent(server: string): ProglogError {
+  const detail = `${withoutUrlSecrets(server)} didn't answer in time.`;
+  return new ProglogError("unavailable", detail, { outcome: null });
 }
 
 export const closedText = "The client is closed.";

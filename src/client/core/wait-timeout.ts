@@ -4,8 +4,7 @@
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { withoutUrlSecrets } from "../../common/text/secret-text.js";
-import { withCause } from "./errors.js";
+import { silent, withCause } from "./errors.js";
 
 /** Warn after this many refusals. Before that, another server may still have capacity. */
 const refusalsMax = 5;
@@ -98,10 +97,8 @@ export class ConsumerTimeout {
     const isRead = cause?.code === "cannot-confirm";
     const what = isRead ? "confirmed that there are no more records" : "returned the records";
     const { server } = this;
-    const silence =
-      server === undefined ? "" : `${withoutUrlSecrets(server)} didn't answer in time. `;
     const late = `No node ${what} ${where} within ${Math.round(timeoutMs)} ms.`;
-    const detail = cause === undefined ? `${silence}${late}` : withCause(cause, late);
+    const detail = withCause(cause ?? (server === undefined ? undefined : silent(server)), late);
     const code = isRead ? "cannot-confirm" : "unavailable";
     return new ProglogError(code, detail, { outcome: null, cause });
   }

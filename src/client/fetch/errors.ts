@@ -105,12 +105,6 @@ export function asError(thrown: unknown, outcome: Outcome | null): ProglogError 
   return new ProglogError("unavailable", detail, { outcome, cause });
 }
 
-/** The error for a server that didn't answer in time. */
-export function silent(server: string): ProglogError {
-  const detail = `${withoutUrlSecrets(server)} didn't answer in time.`;
-  return new ProglogError("unavailable", detail, { outcome: null });
-}
-
 /** The error for an answer that isn't from a node, but from a proxy or a sign-in page. */
 export function notOfNode(): ProglogError {
   const detail = "The answer isn't from a proglog node.";

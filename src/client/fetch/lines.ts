@@ -1,66 +1,59 @@
 /**
- * Classifies the lines of an NDJSON stream for a reader: new records, records that it has passed,
- * and progress without a record.
+ * Turns the lines of an NDJSON stream into batches. A stream by key also has lines without a
+ * record. Such a line gives an offset before which no further record has the key.
  *
- * Invariant: the new records are in order. They have no gap, unless the stream is by key or the log
- * has holes.
+ * Invariant: the offsets in a batch rise. They have no gap, unless the stream is by key.
  */
 import { parseJson } from "../../common/text/parse-json.js";
 import type { Fingerprint } from "../core/consumers/bookmark.js";
+import type { BatchFormat } from "../core/consumers/read-source.js";
 import { parseRecord, progressOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 
-/** The contents of some lines of a stream. */
-export interface Lines {
-  /** The records that come next, without stubs. */
-  readonly records: readonly HttpConsumedRecord[];
-  /** Where the reader stands after them. */
-  readonly next: number;
-  /** The fingerprint of the last record, which may be a stub. */
-  readonly mark: Fingerprint | undefined;
-  /** The offsets of records that the reader had passed already. */
-  readonly passed: readonly number[];
-  /** The offset of a record that came too early. The lines from there on are left out. */
-  readonly gapEnd: number | undefined;
+export interface LineBatch {
+  readonly offset: number;
+  end: number;
+  /** Includes stubs. */
+  readonly records: HttpConsumedRecord[];
+  lastLine: string;
 }
 
-/** Why offsets may be missing from a stream. */
-interface GapCauses {
-  readonly isByKey: boolean;
-  readonly hasHoles: boolean;
+function emptyBatch(offset: number, end: number): LineBatch {
+  return { offset, end, records: [], lastLine: "" };
 }
 
-/** Reads the lines for a reader that stands at `from`. @throws SyntaxError, ProglogError */
-export function linesFrom(lines: readonly string[], from: number, jumps: GapCauses): Lines {
-  const { isByKey, hasHoles } = jumps;
-  const records: HttpConsumedRecord[] = [];
-  const passed: number[] = [];
-  let next = from;
-  let last: HttpConsumedRecord | undefined;
-  let lastLine = "";
-  let gapEnd: number | undefined;
+export const lineFormat: BatchFormat<LineBatch> = {
+  endOf: ({ end }) => end,
+  from: (batch, offset) => {
+    const records = batch.records.filter((record) => record.offset >= offset);
+    return { ...batch, offset, records };
+  },
+  lastFingerprintOf: ({ records, lastLine }) =>
+    records.length === 0 ? undefined : fingerprintOf(lastLine, records.at(-1)),
+  holeOf: emptyBatch,
+};
+
+/** @throws SyntaxError, ProglogError */
+export function batchesOf(lines: readonly string[], isByKey: boolean): LineBatch[] {
+  const batches: LineBatch[] = [];
+  let batch: LineBatch | undefined;
   for (const line of lines) {
     const shown = parseJson(line);
     const progress = isByKey ? progressOf(shown) : undefined;
     if (progress !== undefined) {
-      next = Math.max(next, progress);
+      batches.push(emptyBatch(progress, progress));
+      batch = undefined;
       continue;
     }
     const record = parseRecord(line, shown);
-    if (record.offset > next && !isByKey && !hasHoles) {
-      gapEnd = record.offset;
-      break;
-    }
-    if (record.offset < next) {
-      passed.push(record.offset);
-      continue;
-    }
-    if (record.isRemoved !== true) records.push(record);
-    next = record.offset + 1;
-    last = record;
-    lastLine = line;
+    const { offset } = record;
+    if (batch === undefined || (isByKey ? offset < batch.end : offset !== batch.end))
+      batches.push((batch = emptyBatch(offset, offset)));
+    batch.records.push(record);
+    batch.end = offset + 1;
+    batch.lastLine = line;
   }
-  return { records, next, mark: last && fingerprintOf(lastLine, last), passed, gapEnd };
+  return batches;
 }
 
 /**
@@ -74,12 +67,4 @@ export function fingerprintOf(text: string, record = parseRecord(text)): Fingerp
   const { offset, timestampMs, isRemoved } = record;
   const digest = (): string => JSON.stringify((parseJson(text) as { message: unknown }).message);
   return { offset, timestampMs, digest, isRemoved };
-}
-
-/** Splits records at the holes between them. */
-export function runsOf(records: readonly HttpConsumedRecord[]): HttpConsumedRecord[][] {
-  const starts = records.flatMap(({ offset }, at) =>
-    records[at - 1]?.offset === offset - 1 ? [] : [at],
-  );
-  return starts.map((start, nth) => records.slice(start, starts[nth + 1]));
 }

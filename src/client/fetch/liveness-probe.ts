@@ -5,8 +5,6 @@
  */
 import type { ProbeResponse } from "../core/liveness-probe.js";
 
-export { overdueMs } from "../core/liveness-probe.js";
-
 /** Every server answers this path at once, and without permissions. @throws what `fetch` throws. */
 export async function sendProbe(
   send: typeof fetch,

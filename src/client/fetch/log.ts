@@ -7,9 +7,12 @@
  */
 import type { TrackerRole } from "../core/appends/call-tracker.js";
 import type { ReadyOptions } from "../core/appends/workload.js";
+import { RangeReader } from "../core/consumers/range-reader.js";
+import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { invalid } from "../core/errors.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
 import { LogBase } from "../core/log-base.js";
+import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { appendOptionNames, isResend } from "../core/options/append-options.js";
 import type { AfterStep } from "../core/options/append-options.js";
@@ -28,11 +31,10 @@ import type {
   HttpReceipt,
   HttpValue,
 } from "./appends.js";
-import { dataPath } from "./bindings.js";
-import { findStartAndEnd, HttpConsumer } from "./consumer.js";
 import type { KeyReadLimit } from "./keys/read-limit.js";
 import type { HttpKeyReads } from "./keys/reads.js";
-import { detached, HttpCursorRecord, parseRecord } from "./record.js";
+import { HttpReads } from "./reads.js";
+import { detached, HttpCursorRecord } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 import type { FetchTransport } from "./transport.js";
 
@@ -91,18 +93,14 @@ export class HttpLog extends LogBase<
 
   constructor(log: LogLookup, parts: HttpLogParts) {
     const own = { ...parts, log };
+    const reads = new HttpReads(own);
     super(log, {
       reader: readerName(),
-      read: async (offset, consistency, limits) => {
-        const path = dataPath(log, `offset=${String(offset)}&consistency=${consistency}`);
-        return parts.transport.get(path, limits, async (answer) =>
-          parseRecord(await answer.text()),
-        );
-      },
+      read: async (...asked) => reads.read(...asked),
       admitKeyRead: async (limits) => parts.keyReadLimit.admit(log, limits),
       readKey: async (request, limits) => parts.keyReads.read(log, request, limits),
-      offsetOf: async (...asked) => (await findStartAndEnd(own, ...asked)).start,
-      records: (range, loop) => new HttpConsumer(own, range).groups(loop),
+      offsetOf: async (...asked) => (await reads.placeOf(...asked)).start,
+      records: (range, loop) => groupsOf(reads, range, loop),
       rowOf: (record) => {
         if (record.message === (record.isJson ? null : "")) return undefined;
         const row = detached(record);
@@ -208,6 +206,27 @@ export class HttpLog extends LogBase<
     } finally {
       this.#pending.delete(call);
     }
+  }
+}
+
+async function* groupsOf(
+  reads: HttpReads,
+  range: Range,
+  loop: CursorLoop | undefined,
+): AsyncGenerator<Generator<HttpConsumedRecord, void> | number> {
+  const { signal, wants } = range;
+  let leftOutCount = 0;
+  function* wanted(records: readonly HttpConsumedRecord[]): Generator<HttpConsumedRecord, void> {
+    for (const record of records) {
+      if (signal.aborted) return;
+      if (record.isRemoved === true || wants?.(record) === false) leftOutCount += 1;
+      else yield loop === undefined ? record : new HttpCursorRecord(record, loop);
+    }
+  }
+  for await (const { records, end } of new RangeReader(reads, range).batches()) {
+    const countBefore = leftOutCount;
+    if (records.length > 0) yield wanted(records);
+    if (records.length === 0 || leftOutCount > countBefore) yield end;
   }
 }
 

@@ -10,7 +10,7 @@ import { ConsumerTimeout } from "../../../src/client/core/wait-timeout.js";
 import { Channels } from "../../../src/client/grpc/channel.js";
 import { BatchReader } from "../../../src/client/grpc/consume/batch-reader.js";
 import { LogReads } from "../../../src/client/grpc/consume/log-reads.js";
-import { RangeReader } from "../../../src/client/grpc/consume/range-reader.js";
+import { RangeReader } from "../../../src/client/core/consumers/range-reader.js";
 import type { CallLimits } from "../../../src/client/grpc/node-calls.js";
 import { resolveClientOptions } from "../../../src/client/grpc/options.js";
 import { ProglogError } from "../../../src/common/errors.js";

@@ -206,7 +206,7 @@ async function saveCluster(copying: Copying): Promise<Saved> {
       failures.set(address, error);
       if (isRefusal(error) || !target.canStartAgain()) throw error;
     }
-    if (!source.servers.haveAllFailed([...failures.keys()])) continue;
+    if (source.servers.hasUntried([...failures.keys()])) continue;
     if (!(await backOffBeforeRetry(clock, roundPauseMs, deadline)))
       throw clearest([...failures.values()]);
     failures = new Map();

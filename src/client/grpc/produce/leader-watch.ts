@@ -158,7 +158,7 @@ export class LeaderWatch {
   #witnessFor(suspect: string): string | undefined {
     const { leader, members } = this.#servers;
     const isMember = (address: string): boolean => members.some((one) => one.rpcAddr === address);
-    const others = this.#servers.addresses().filter((address) => address !== suspect);
+    const others = this.#servers.othersThan(suspect);
     if (isMember(suspect) && others.every((address) => this.#unresponsive.has(address)))
       this.#unresponsive.clear();
     const left = others.filter((address) => !this.#unresponsive.has(address));

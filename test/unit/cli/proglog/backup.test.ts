@@ -157,6 +157,21 @@ test("a backup fails with cannot-confirm if a node answers but can't confirm the
   await source.close();
 });
 
+test("a backup copies exactly its range, and fails if the log ends before that does", async () => {
+  const cluster = await FakeCluster.start(1);
+  cluster.fill("a", "b", "c");
+  const source = new LogSource({
+    servers: cluster.addresses,
+    clock: systemClock,
+    random: systemRandom,
+    signal: new AbortController().signal,
+  });
+  await source.bounds();
+  expect(await Array.fromAsync(source.batches(1, 2, 0))).toMatchObject([{ offset: 1, count: 1 }]);
+  await expect(Array.fromAsync(source.batches(0, 4, 0))).rejects.toThrow("ends at 3 now, not at 4");
+  await source.close();
+});
+
 describe("a backup's path", () => {
   test("may be a link", async () => {
     await writeBackup(join(directory, "one.backup"));

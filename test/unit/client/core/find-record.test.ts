@@ -1,8 +1,18 @@
 /** How a reader with a silent stream finds a server that has more, and what the answers mean. */
 import { expect, test } from "vitest";
 
-import { RecordFinder, isThereAfter } from "../../../../src/client/core/find-record.js";
+import { RecordFinder, isThereAfter } from "../../../../src/client/core/consumers/find-record.js";
 import { refusal } from "../grpc/fake-cluster.js";
+
+/** Searches for a reader without pings, whose stream is at the server `own`. */
+async function search(others: string[], holds: (server: string) => boolean | undefined) {
+  const servers = { othersThan: () => others, liveness: { turnsAt: () => [] } };
+  const finder = new RecordFinder(
+    { parts: { servers }, isPinged: false, holds } as never,
+    {} as never,
+  );
+  return finder.betterThan("own", 7, new AbortController().signal);
+}
 
 test.each([
   ["the first server that has the record", [true, true], "a", ["a"]],
@@ -13,12 +23,11 @@ test.each([
 ] as const)("a search finds %s", async (_, answers, found, expected) => {
   const asked: string[] = [];
   const names = ["a", "b", "own"];
-  const search = new RecordFinder(async (server) => {
+  const holds = (server: string) => {
     asked.push(server);
-    return Promise.resolve(answers[names.indexOf(server)]);
-  });
-  const { signal } = new AbortController();
-  expect(await search.find(["a", "b"], 7, signal, "own")).toBe(found);
+    return answers[names.indexOf(server)];
+  };
+  expect(await search(["a", "b"], holds)).toBe(found);
   expect(asked).toEqual(expected);
 });
 
@@ -32,6 +41,5 @@ test.each([
 });
 
 test("a search doesn't find its own server if that lacks the record", async () => {
-  const search = new RecordFinder(async () => Promise.resolve(false));
-  expect(await search.find([], 7, new AbortController().signal, "own")).toBeUndefined();
+  expect(await search([], () => false)).toBeUndefined();
 });

@@ -15,7 +15,7 @@ const cursor = { ...place, offset: 10, lag: 0, holder: null, epoch: 7, movedAt: 
 const { signal } = new AbortController();
 
 /** A loop whose changes and appends wait until the test ends them. The cursor stands at 10. */
-function start(findCursor = async () => Promise.resolve(cursor)) {
+function start(kind: "plain" | "claim", findCursor = async () => Promise.resolve(cursor)) {
   const clock = new ManualClock();
   const sent: (CursorRequest | CursorMove)[] = [];
   const ends: ((code?: ErrorCode) => void)[] = [];
@@ -26,7 +26,13 @@ function start(findCursor = async () => Promise.resolve(cursor)) {
     });
   const calls = callsOf(clock, { findCursor, changeCursor: send });
   const read = (): never => expect.unreachable("the loop has no records");
-  const loop = new CursorLoop(new LogLookup(place.log, calls), { ...place, reader: "test", read });
+  const loop = new CursorLoop(
+    new LogLookup(place.log, calls),
+    { ...place, reader: "test", read },
+    { kind },
+  );
+  const open = async () =>
+    loop.open(() => ({ signal, deadlineMs: kind === "claim" ? clock.now() + 1000 : Infinity }));
   /** Ends the oldest change or append that is under way, with an error if there is a code. */
   const end = async (code?: ErrorCode): Promise<void> => {
     await turns();
@@ -37,18 +43,18 @@ function start(findCursor = async () => Promise.resolve(cursor)) {
   };
   const append = (to: number) => watch(loop.append(to, calls, async (move) => send(await move)));
   const commit = (offset: number) => watch(loop.commit(offset));
-  return { clock, loop, sent, end, append, commit };
+  return { clock, loop, open, sent, end, append, commit };
 }
 
 async function opened() {
-  const scene = start();
-  await scene.loop.open({ signal, deadlineMs: Infinity });
+  const scene = start("plain");
+  await scene.open();
   return scene;
 }
 
 async function claimed() {
-  const scene = start();
-  watch(scene.loop.claim(signal, 1000));
+  const scene = start("claim");
+  watch(scene.open());
   await scene.end();
   scene.sent.length = 0;
   return scene;
@@ -241,16 +247,16 @@ test("a renewal whose answer takes as long as a claim lasts is made again", asyn
 test.each(["permission-denied", "no-leader"] as const)(
   "a claim that fails with %s isn't made again",
   async (code) => {
-    const { loop, end } = start();
-    const claim = watch(loop.claim(signal, 1000));
+    const { open, end } = start("claim");
+    const claim = watch(open());
     await end(code);
     expect(claim.error).toMatchObject({ code });
   },
 );
 
 test("a cursor that can't be looked up isn't taken for a missing one", async () => {
-  const { loop, sent } = start(async () => Promise.reject(refusal("cannot-confirm")));
-  const open = watch(loop.open({ signal, deadlineMs: Infinity }));
+  const scene = start("plain", async () => Promise.reject(refusal("cannot-confirm")));
+  const open = watch(scene.open());
   await turns();
-  expect([open.error, sent]).toMatchObject([{ code: "cannot-confirm" }, []]);
+  expect([open.error, scene.sent]).toMatchObject([{ code: "cannot-confirm" }, []]);
 });

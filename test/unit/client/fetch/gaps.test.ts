@@ -49,7 +49,7 @@ test("one question is enough for all holes, even for a billion offsets", async (
   await stream.write(`${linesOf(2 * billion)}${JSON.stringify(stubAt(3 * billion))}\n`);
   await stream.end();
   expect(loop).toEqual({ isDone: true, offsets: [0, billion, billion + 2, 2 * billion] });
-  expect(passed).toEqual([billion, billion + 2, 2 * billion, 3 * billion + 1]);
+  expect(passed).toEqual([billion, billion + 2, 2 * billion, 3 * billion, 3 * billion + 1]);
   expect(requests).toHaveLength(2);
 });
 

@@ -32,10 +32,10 @@ test("if that request fails, the read needs a leader before it takes any records
   const { client, next } = manualHttp();
   watch(client.stream("k").read());
   await (await next()).refuse("cannot-confirm");
-  const lookup = await next();
-  expect(lookup.query).toMatchObject({ from: "latest", consistency: "linearizable" });
-  await lookup.answer({ messages: [], next: 9, startOffset: 5, endOffset: 9 });
-  expect((await next()).query).toMatchObject({ from: "5", consistency: "linearizable" });
+  const again = await next();
+  expect(again.query).toMatchObject({ from: "earliest", consistency: "linearizable" });
+  await again.breakOff();
+  expect((await next(50)).query).toMatchObject({ from: "earliest", consistency: "linearizable" });
 });
 
 test("a loop gives the same records whatever size the parts of an answer have", async () => {
@@ -81,6 +81,29 @@ test.each([
   expect(tries.slice(0, 2).map(({ url }) => url.hostname)).toEqual(["a.test", "b.test"]);
 });
 
+test("a consumer continues at the other server after an internal error, without a pause", async () => {
+  const { client, next } = manualHttp();
+  const loop = watchLoop(client.consume({ from: 0, follow: true }));
+  await (await next()).refuse("internal");
+  const other = await next();
+  expect(other.line).toBe("b GET /Data");
+  await (await other.stream()).write(linesOf(0));
+  expect(loop).toEqual({ offsets: [0], isDone: false });
+});
+
+test("a consumer pauses if every server ends its stream without a new offset", async () => {
+  const { client, clock, next, requests } = manualHttp();
+  watchLoop(client.consume({ from: 0, key: "k", follow: true }));
+  for (let nth = 0; nth < 2; nth += 1) {
+    const stream = await (await next()).stream();
+    await stream.write('{"next":0}\n');
+    await stream.end();
+  }
+  expect(requests).toHaveLength(2);
+  await clock.advance(50);
+  expect(requests).toHaveLength(3);
+});
+
 test("a record may take longer than the loop's time limit while parts of it arrive", async () => {
   const { client, clock, next } = manualHttp();
   const loop = watchLoop(client.consume({ from: 0, timeoutMs: 4000 }));
@@ -98,8 +121,8 @@ test("a loop without follow gives each silent server twice the time of the one b
   watchLoop(client.consume({ from: 0, timeoutMs: 60_000 }));
   for (const [pauseMs, patienceMs] of [
     [0, 3000],
-    [100, 6000],
-    [200, 12_000],
+    [0, 6000],
+    [50, 12_000],
   ] as const) {
     const { init } = await next(pauseMs);
     await clock.advance(patienceMs - 1);

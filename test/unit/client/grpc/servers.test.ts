@@ -218,7 +218,7 @@ test("reads go neither to a seed that isn't a member nor to a member that has ju
   servers.failed("b:1");
   const targets = Array.from({ length: 8 }, () => servers.readTarget());
   expect(new Set(targets)).toEqual(new Set(["c:1", "d:1"]));
-  expect(servers.haveAllFailed(members)).toBe(true);
+  expect(servers.hasUntried(members)).toBe(false);
 });
 
 test("if all nodes have failed, the one that has waited longest is tried", () => {
@@ -302,7 +302,7 @@ test("behind a proxy, no call goes to a member that has never answered, even if 
   servers.failed("proxy:1");
   expect(await targetsAfter(0)).toEqual(["proxy:1", "proxy:1"]);
   expect(servers.readTarget(["proxy:1"])).toBe("proxy:1");
-  expect(servers.haveAllFailed(["proxy:1"])).toBe(true);
+  expect(servers.hasUntried(["proxy:1"])).toBe(false);
   servers.take(listOf(["b:1", "c:1", "d:1"], "d:1", 2));
   expect(await targetsAfter(10_000)).toEqual(["proxy:1", "proxy:1"]);
   expect(servers.isVerifying).toBe(false);
@@ -362,7 +362,7 @@ test("a member that is in use keeps its channel after a failed probe", async () 
 });
 
 test("behind a proxy, a read hasn't failed everywhere before it has tried the proxy", () => {
-  expect(knowingMembers("proxy:1").servers.haveAllFailed([])).toBe(false);
+  expect(knowingMembers("proxy:1").servers.hasUntried([])).toBe(true);
 });
 
 test("another cluster's answer to the first probe doesn't make an address usable", async () => {

@@ -15,27 +15,31 @@ export interface LagQuestions {
   readonly next: number;
   /** Ends the wait for the check of another consumer. */
   readonly signal: AbortSignal;
-  /** Where the log ends at the consumer's node; undefined if it doesn't answer. */
-  readonly ownEnd: () => Promise<number | undefined>;
   /** Another node that has the record at an offset. */
   readonly holderOf: (offset: number) => Promise<string | undefined>;
 }
 
+/** Asks a node where the log ends there; undefined if it doesn't answer. */
+type EndAt = (address: string, signal: AbortSignal) => Promise<number | undefined>;
+
 export class LagCheck {
+  readonly #clock: Pick<Clock, "now">;
+  readonly #endAt: EndAt;
   /** When each node was last found to keep up. */
   readonly #levelMs = new Map<string, number>();
   /** Consumers that started together fall silent together, before any of them has a result. */
   readonly #inFlight = new Map<string, Promise<unknown>>();
 
+  constructor(clock: Pick<Clock, "now">, endAt: EndAt) {
+    this.#clock = clock;
+    this.#endAt = endAt;
+  }
+
   /** @returns A node at which the consumer should continue, if there is one. */
-  async betterThan(
-    address: string,
-    clock: Pick<Clock, "now">,
-    ask: LagQuestions,
-  ): Promise<string | undefined> {
+  async betterThan(address: string, ask: LagQuestions): Promise<string | undefined> {
     const other = this.#inFlight.get(address);
     if (other !== undefined) await unlessAborted(other, ask.signal);
-    const own = this.#check(address, clock, ask);
+    const own = this.#check(address, ask);
     if (!this.#inFlight.has(address)) {
       const end = (): boolean => this.#inFlight.delete(address);
       this.#inFlight.set(address, own.then(end, end));
@@ -43,21 +47,18 @@ export class LagCheck {
     return own;
   }
 
-  async #check(
-    address: string,
-    clock: Pick<Clock, "now">,
-    ask: LagQuestions,
-  ): Promise<string | undefined> {
+  async #check(address: string, ask: LagQuestions): Promise<string | undefined> {
     for (const [node, atMs] of this.#levelMs) {
-      if (clock.now() - atMs >= trustMs) this.#levelMs.delete(node);
+      if (this.#clock.now() - atMs >= trustMs) this.#levelMs.delete(node);
     }
     if (this.#levelMs.has(address)) return undefined;
-    const end = await ask.ownEnd();
+    const end = await this.#endAt(address, ask.signal);
     const holder = await ask.holderOf(end ?? ask.next);
     if (end === undefined) return holder;
     // In a busy log, the node that is asked later always has more.
-    if (holder !== undefined && ((await ask.ownEnd()) ?? end) <= end) return holder;
-    this.#levelMs.set(address, clock.now());
+    if (holder !== undefined && ((await this.#endAt(address, ask.signal)) ?? end) <= end)
+      return holder;
+    this.#levelMs.set(address, this.#clock.now());
     return undefined;
   }
 }

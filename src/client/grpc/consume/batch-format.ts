@@ -1,15 +1,36 @@
 /**
- * Computes record fingerprints for a gRPC reader (core/consumers/bookmark.ts).
+ * Lets the consumer loop look into encoded batches, without decoding all their records.
  *
  * A fingerprint never keeps a record's bytes, because the program may change or transfer them.
  */
 import { crc32 } from "node:zlib";
 
-import { deltaOf } from "../../../common/api/gapped-batch.js";
+import { deltaOf, endOffsetOf } from "../../../common/api/gapped-batch.js";
+import type { GappedBatch } from "../../../common/api/gapped-batch.js";
 import { isStub } from "../../../common/api/cleaning/removal.js";
-import { decodeFrom, nextRecordPosition, valuePosition } from "../../../common/record.js";
+import { ProglogError } from "../../../common/errors.js";
+import {
+  cutOut,
+  decodeFrom,
+  isHole,
+  nextRecordPosition,
+  valuePosition,
+} from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
 import type { Fingerprint } from "../../core/consumers/bookmark.js";
+import type { BatchFormat } from "../../core/consumers/read-source.js";
+
+export const batchFormat: BatchFormat<GappedBatch> = {
+  endOf: endOffsetOf,
+  from(batch, offset) {
+    const part = batch.offsetDeltas === undefined ? cutOut(batch, offset, Infinity) : undefined;
+    if (part !== undefined) return part;
+    const detail = `The node sent records before ${offset} again.`;
+    throw new ProglogError("internal", detail, { outcome: null });
+  },
+  lastFingerprintOf: (batch) =>
+    batch.count === 0 || isHole(batch) ? undefined : lastFingerprintOf(batch),
+};
 
 /** The fingerprint of a record. */
 export function fingerprintOf(
@@ -22,7 +43,7 @@ export function fingerprintOf(
 }
 
 /** The fingerprint of a batch's last record. Its headers are decoded only if it may be a stub. */
-export function lastFingerprintOf(batch: RecordBatch): Fingerprint {
+function lastFingerprintOf(batch: RecordBatch): Fingerprint {
   const { records, timestampMs } = batch;
   const last = batch.count - 1;
   let at = 0;

@@ -5,14 +5,14 @@
  *
  * Invariants: each try may last until the read's deadline. No try outlives the read.
  */
-import { linkedAbort } from "../../../common/abort.js";
-import type { Clock, Timer } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { lateError, withDeadlineExtension } from "../../../wire/call-options.js";
-import type { WatchLate } from "../../../wire/call-options.js";
-import { readRules, withRetries } from "../../core/retries.js";
-import type { Deadline, Route, Try } from "../../core/retries.js";
-import type { CallLimits } from "../node-calls.js";
+import { readRules, withRetries } from "../client/core/retries.js";
+import type { Deadline, Route, Try } from "../client/core/retries.js";
+import type { CallLimits } from "../client/grpc/node-calls.js";
+import { linkedAbort } from "../common/abort.js";
+import type { Clock, Timer } from "../common/clock.js";
+import { ProglogError } from "../common/errors.js";
+import { lateError, withDeadlineExtension } from "../wire/call-options.js";
+import type { WatchLate } from "../wire/call-options.js";
 
 export interface OverlapParts {
   readonly clock: Clock;

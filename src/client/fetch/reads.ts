@@ -1,0 +1,144 @@
+/**
+ * The requests that read one log over HTTP. core/consumers/range-reader.ts decides which of them a
+ * consumer makes.
+ *
+ * A server silently omits removed records. If it breaks off an answer, `fetch` drops the records
+ * that have already arrived.
+ */
+import type { ProglogError } from "../../common/errors.js";
+import { hiddenFingerprintIn } from "../core/consumers/bookmark.js";
+import type { Fingerprint } from "../core/consumers/bookmark.js";
+import { askMs, isThereAfter } from "../core/consumers/find-record.js";
+import type {
+  AskLimits,
+  OpenStream,
+  ReadSource,
+  StreamFailure,
+} from "../core/consumers/read-source.js";
+import type { Range } from "../core/log-base.js";
+import type { LogLookup } from "../core/log-lookup.js";
+import type { Consistency, From } from "../core/options/read-options.js";
+import type { Deadline } from "../core/retries.js";
+import { dataPath } from "./bindings.js";
+import { asError } from "./errors.js";
+import { fingerprintOf, lineFormat } from "./lines.js";
+import type { LineBatch } from "./lines.js";
+import { pageStartOf, parseRecord } from "./record.js";
+import type { HttpConsumedRecord } from "./record.js";
+import { kindOf } from "./request-limit.js";
+import { toJson } from "./servers.js";
+import { HttpStream } from "./stream.js";
+import type { FetchParts, FetchTransport } from "./transport.js";
+
+export interface HttpReadsParts extends FetchParts {
+  readonly transport: FetchTransport;
+  readonly log: LogLookup;
+}
+
+export class HttpReads implements ReadSource<LineBatch> {
+  readonly parts: HttpReadsParts;
+  readonly format = lineFormat;
+  readonly isPinged = false;
+  readonly losesBuffered = true;
+
+  constructor(parts: HttpReadsParts) {
+    this.parts = parts;
+  }
+
+  #path(query: Readonly<Record<string, string | number | boolean | undefined>>): string {
+    const given = Object.entries(query).filter(([, value]) => value !== undefined);
+    const search = new URLSearchParams(given.map(([name, value]) => [name, `${value}`]));
+    return dataPath(this.parts.log, search.toString());
+  }
+
+  /** Reads a record. @throws ProglogError; the signal's reason. */
+  read(offset: number, consistency: Consistency, limits: Deadline): Promise<HttpConsumedRecord> {
+    const path = dataPath(this.parts.log, `offset=${offset}&consistency=${consistency}`);
+    return this.parts.transport.get(path, limits, async (answer) =>
+      parseRecord(await answer.text()),
+    );
+  }
+
+  /** Finds where a consumer starts, and where the log ends. The end is Infinity if not fetched. */
+  async placeOf(
+    from: From,
+    consistency: Consistency,
+    limits: Deadline,
+  ): Promise<ReturnType<typeof pageStartOf>> {
+    if (typeof from === "number" && from >= 0) return { start: from, end: Infinity, logStart: 0 };
+    const start = from instanceof Date ? `timestamp:${from.toISOString()}` : from;
+    const path = this.#path({ from: start, limit: 1, consistency });
+    return this.parts.transport.get(path, limits, async (answer) =>
+      pageStartOf(await toJson(answer)),
+    );
+  }
+
+  async startOf(range: Range): Promise<{ readonly start: number; readonly end: number }> {
+    const { from, consistency, match } = range;
+    if (findsOwnStart(range)) return { start: 0, end: Infinity };
+    if (from !== "earliest" || match === undefined) return this.placeOf(from, consistency, range);
+    // A page at the start would bring the log's oldest record, which the filter may not want.
+    const { logStart, end } = await this.placeOf("latest", consistency, range);
+    return { start: logStart, end };
+  }
+
+  /**
+   * Counts a stream without `follow` among the client's open requests, but only until its first
+   * data. From then on, the program decides how long it stays open.
+   */
+  async prepare({ signal, follow }: Range): Promise<OpenStream<LineBatch>> {
+    const { servers, log, clock } = this.parts;
+    const kind = kindOf("GET", dataPath(log, ""));
+    if (!follow) await servers.requests.take(kind, { signal, deadlineMs: Infinity, outcome: null });
+    const onStarted = follow ? undefined : () => servers.requests.give(kind);
+    return (server, offset, range) => {
+      const { consistency, purgeCount, match, limit } = range;
+      const from = offset === 0 && findsOwnStart(range) ? "earliest" : offset;
+      const path = this.#path({ from, follow, consistency, purgeCount, ...match });
+      const openMs = limit.timeoutMs ?? log.calls.parts.readTimeoutMs;
+      const isByKey = match !== undefined;
+      return new HttpStream({ server, servers, clock, path, isByKey, openMs, signal, onStarted });
+    };
+  }
+
+  async fingerprintAt(server: string, offset: number, limits: AskLimits): Promise<Fingerprint> {
+    const path = this.#path({ offset, consistency: "linearizable" });
+    return this.parts.servers
+      .ask(server, { path, ...limits }, async (answer) => fingerprintOf(await answer.text()))
+      .catch((thrown: unknown) => hiddenFingerprintIn(asError(thrown, null)));
+  }
+
+  async holds(server: string, offset: number, range: Range): Promise<boolean | undefined> {
+    const { servers } = this.parts;
+    const { match, signal } = range;
+    const query = match === undefined ? { offset } : { from: offset, limit: 1, ...match };
+    const asked = {
+      path: this.#path({ ...query, consistency: "local" }),
+      timeoutMs: askMs,
+      signal,
+    };
+    try {
+      if (match !== undefined) {
+        const page = Object(await servers.ask(server, asked, toJson)) as { messages?: unknown[] };
+        return (page.messages ?? []).length > 0;
+      }
+      // The status is enough. The stream will deliver the record itself.
+      await servers.ask(server, asked, async () => Promise.resolve()).catch(hiddenFingerprintIn);
+      return true;
+    } catch (error) {
+      signal.throwIfAborted();
+      return isThereAfter(error);
+    }
+  }
+
+  classify(error: ProglogError): StreamFailure {
+    const isFault = error.code === "internal";
+    if (!isFault && !error.retryable) throw error;
+    return { isFault, retryAfterMs: error.retryAfterMs };
+  }
+}
+
+/** True if the first stream finds the log's start by itself, which saves a request. */
+function findsOwnStart({ from, match, follow, bookmark }: Range): boolean {
+  return from === "earliest" && "key" in (match ?? {}) && !follow && bookmark === undefined;
+}
