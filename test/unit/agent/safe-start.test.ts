@@ -2,12 +2,16 @@
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 
 import { expect, onTestFinished, test } from "vitest";
 
+import { restore } from "../../../src/cli/proglog/backup/restore.js";
+import { systemClock as clock, systemRandom as random } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import type { EmbeddedNode, NodeOptions } from "../../../src/index.js";
 import { silentLogger } from "../../../src/observability/logger.js";
+import { BackupWriter } from "../../../src/storage/backup-file.js";
 import { freePort } from "../../support/cluster/ports.js";
 
 const patient = { timeout: 60_000 };
@@ -34,6 +38,22 @@ async function usedDirectory(): Promise<string> {
   return dataDir;
 }
 
+/** A directory into which the backup of an empty log was restored. */
+async function restoredDirectory(): Promise<string> {
+  const pieces: Buffer[] = [];
+  const origin = { clusterId: random.uuid(), startOffset: 0, takenMs: 1 };
+  const sink = async (bytes: Buffer): Promise<void> => void pieces.push(bytes);
+  await new BackupWriter(sink, random, origin, { kind: "log", log: undefined }).finish();
+  const dataDir = directory();
+  const ignore = (): void => undefined;
+  const output = { print: ignore, note: ignore, showProgress: ignore };
+  const { signal } = new AbortController();
+  const openInput = () => Readable.from(pieces);
+  const context = { ...output, clock, random, signal, hostname: "restored", openInput };
+  await restore({ file: "-", dataDir }, context);
+  return dataDir;
+}
+
 test("an embedded open node refuses to listen beyond loopback, and writes nothing", async () => {
   const dataDir = join(directory(), "data");
   await expect(start({ dataDir, rpcAddr: "0.0.0.0:0" })).rejects.toThrow("allowUnauthenticated");
@@ -52,6 +72,14 @@ test("a node that has run alone doesn't start if --join leads to another cluster
   const failure = await start({ dataDir, join: [other.rpcAddr] }).then(failureOf, String);
   expect(failure).toMatch(/--join leads to .* another cluster.* empty --data-dir/);
   await (await start({ dataDir })).client.produce("its data is intact");
+});
+
+test("a restored node only reports that --join leads to another cluster", async () => {
+  const other = await start();
+  const warnings: string[] = [];
+  const node = await start({ dataDir: await restoredDirectory(), join: [other.rpcAddr] }, warnings);
+  await expect.poll(() => warnings, patient).toContain("join-leads-elsewhere");
+  await node.client.produce("it keeps running");
 });
 
 test("a lone node stops when a copy of it appears at an address of --join", async () => {

@@ -135,6 +135,16 @@ describe("a format above the oldest one", () => {
     expect(leader.state.format).toBe(11);
   });
 
+  test("is refused while a learner doesn't know it", async () => {
+    const leader = await startWith(10);
+    const member = net.addMember();
+    await net.start(member.id);
+    await leader.changeConfiguration({ type: "addLearner", member });
+    await vi.waitUntil(() => leader.isHeard(member.id), 20_000);
+    announce(leader, 11, 11, 10);
+    await expect(leader.formats.ensure(11)).rejects.toThrow("Member n4 runs a release");
+  });
+
   test("isn't raised while a member is down, but is used without it afterwards", async () => {
     const leader = await startWith(10);
     announce(leader, 11, 11);

@@ -1,11 +1,17 @@
 /** Where a server without an access file may listen, and which names it answers to. */
 import { expect, test } from "vitest";
 
+import {
+  gatewayOptionKeys,
+  nodeOptionKeys,
+} from "../../../../src/agent/options/gateway-options.js";
 import { allowedHosts, refuseExposure } from "../../../../src/agent/options/open-server.js";
+import { optionTable } from "../../../../src/agent/options/option-table.js";
 import {
   completeOptions,
   gatewayListeners,
   nodeListeners,
+  optionKeys,
   parseOption,
 } from "../../../../src/agent/options/options.js";
 import type { OptionValues } from "../../../../src/agent/options/options.js";
@@ -20,6 +26,13 @@ test.each([...new Set(listeners)])("%s must be on loopback", (key) => {
     expect(checkOf({ [key]: `${host}:1` })).toThrow("--allow-unauthenticated");
   for (const host of ["127.0.0.1", "127.3.2.1", "[::1]", "localhost"])
     expect(checkOf({ [key]: `${host}:1` })).not.toThrow();
+});
+
+test("every option with a listen address is checked, in each server that has it", () => {
+  const addresses = optionKeys.filter((key) => optionTable[key].kind === "listenAddress");
+  const among = (keys: readonly string[]) => new Set(addresses.filter((key) => keys.includes(key)));
+  expect(new Set(nodeListeners)).toEqual(among(nodeOptionKeys));
+  expect(new Set(gatewayListeners)).toEqual(among(gatewayOptionKeys));
 });
 
 test("an access file, required TLS or the flag lifts the rule, and optional TLS doesn't", () => {

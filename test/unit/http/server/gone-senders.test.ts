@@ -1,10 +1,11 @@
 /** Writes whose senders close the connection, or their side of it, before the answer. */
 import { once } from "node:events";
 
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 
 import { systemBudget } from "../../../../src/common/system.js";
 import { eventually, RawClient, startGateway } from "../harness.js";
+import { MemoryNode, memoryServices } from "../memory-services.js";
 
 function append(text: string, query = ""): string {
   const head = `POST /Data${query} HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/plain`;
@@ -45,6 +46,29 @@ test.each(["destroy", "resetAndDestroy"] as const)(
     expect(errors).toEqual([]);
   },
 );
+
+test("a finished write of a gone sender no longer counts as a connection", async () => {
+  const { port, node, url } = await startGateway({ connectionsMax: 1 });
+  delayRequests(5000);
+  const { socket } = new RawClient(port);
+  await once(socket, "connect");
+  await new Promise((resolve) => socket.write(append("a"), resolve));
+  socket.resetAndDestroy();
+  await eventually(() => node.records.length === 1, "the record");
+  const statusOf = async () => (await fetch(`${url}/livez`)).status;
+  await expect.poll(statusOf, { timeout: 10_000 }).toBe(200);
+});
+
+test("the probes' port follows a gateway to the cluster that replaces its own", async () => {
+  const { gateway } = await startGateway();
+  const { port } = await gateway.listenForProbes("127.0.0.1", 0);
+  const services = memoryServices(new MemoryNode());
+  vi.spyOn(services.cluster, "readiness").mockReturnValue({ ready: false, checks: [] });
+  const statusOf = async () => (await fetch(`http://127.0.0.1:${port}/readyz`)).status;
+  expect(await statusOf()).toBe(200);
+  gateway.switchTo(services);
+  expect(await statusOf()).toBe(503);
+});
 
 test("the probes' port answers while the main port is full, and serves nothing else", async () => {
   const { gateway, port } = await startGateway({ connectionsMax: 1 });

@@ -99,6 +99,14 @@ test("turning compaction on keeps a log's own retention", async () => {
   expect(log.retentionMs).toBe(minuteMs);
 });
 
+test("turning compaction on keeps a topic's retention.ms, even if it equals the node's", async () => {
+  const { core, run, call } = await start({}, withRetention);
+  const config = { "retention.ms": String(minuteMs) };
+  await run(core().topics.create("prices", 1, { config, retentionMs: minuteMs }));
+  const { log } = await call("putLog", { log: "prices", settings: { compact: true } });
+  expect(log.retentionMs).toBe(minuteMs);
+});
+
 test("a compacted log with a copy of the node's retention is reported", async () => {
   const world = await start({ compact: true, retentionMs: minuteMs }, withRetention);
   const codes = () => explainCleaning(world.core().cleaning.facts()).map(({ code }) => code);
