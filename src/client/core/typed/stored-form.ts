@@ -115,7 +115,8 @@ function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): 
     // A strict schema mustn't see a field that it computes.
     Object.defineProperty(parent, name, { get, enumerable: added === undefined });
   }
-  parse(probe);
+  // The comparison reads the fields that the schema passes on without reading them.
+  differenceOf(parse(probe), output);
   const input = asRead(data);
   for (const [nth, { parent, name, added, isDropped }] of [
     ...loneFieldsIn(input, output),
@@ -128,20 +129,39 @@ function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): 
 }
 
 function* loneFieldsIn(input: unknown, output: unknown): Generator<LoneField, void> {
-  if (!isPlain(input) || !isPlain(output) || Array.isArray(input) !== Array.isArray(output)) return;
+  if (!isPlain(input)) return;
+  if (!isPlain(output) || lengthOf(input) !== lengthOf(output)) {
+    if (!mayHideData(output)) yield* allFieldsIn(input);
+    return;
+  }
   const [inputs, outputs] = [Object.keys(input), Object.keys(output)];
-  if (Array.isArray(input) && inputs.length !== outputs.length) return;
   const isSubset = outputs.every((name) => differenceOf(input[name], output[name]) === undefined);
   const addedNames = outputs.filter((name) => !Object.hasOwn(input, name));
   const mayHoldInput = addedNames.some((name) => mayHideData(output[name]));
   for (const name of inputs) {
     if (Object.hasOwn(output, name)) yield* loneFieldsIn(input[name], output[name]);
-    else if (!mayHoldInput) yield { parent: input, name, isDropped: isSubset };
+    else if (!mayHoldInput) {
+      yield { parent: input, name, isDropped: isSubset };
+      yield* allFieldsIn(input[name]);
+    }
   }
   for (const name of addedNames) {
     const added = unlessThrown(() => asRead(output[name]));
     if (added !== undefined) yield { parent: input, name, added };
   }
+}
+
+/** The fields, at any depth, of a part of the input that has no counterpart in the output. */
+function* allFieldsIn(input: unknown): Generator<LoneField, void> {
+  if (!isPlain(input)) return;
+  for (const name of Object.keys(input)) {
+    if (!Array.isArray(input)) yield { parent: input, name };
+    yield* allFieldsIn(input[name]);
+  }
+}
+
+function lengthOf(value: object): number | undefined {
+  return Array.isArray(value) ? value.length : undefined;
 }
 
 /** Where two values first differ. A field that is `undefined` counts as missing. */

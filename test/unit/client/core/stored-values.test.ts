@@ -189,3 +189,31 @@ test("a typed consumer without onErased warns once that it skips an erasure", as
     expect.stringMatching(/onErased.*"log-1"/),
   ]);
 });
+
+const named = z.object({ name: z.string() });
+const ada = { name: "ada" };
+const adaWithSecret = { ...ada, secret: "s" };
+test.each<[string, StandardSchema<unknown, unknown>, unknown, unknown]>([
+  ["returns a string", named.transform(({ name }) => name), adaWithSecret, ada],
+  [
+    "renames the field's parent",
+    z.object({ user: named }).transform(({ user }) => ({ owner: user })),
+    { user: adaWithSecret },
+    { user: ada },
+  ],
+  [
+    "filters an array",
+    z.array(named).transform((users) => users.slice(1)),
+    [adaWithSecret, adaWithSecret],
+    [ada, ada],
+  ],
+  [
+    "passes another field on unread",
+    z.object({ extra: z.unknown() }).transform(({ extra }) => ({ more: extra })),
+    { extra: ada, secret: "s" },
+    { extra: ada },
+  ],
+])("an ignored field isn't stored if the schema %s", async (_, schema, data, stored) => {
+  const { client } = await watched();
+  expect(await storedBy(client, schema, data)).toEqual(stored);
+});
