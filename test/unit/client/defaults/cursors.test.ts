@@ -3,10 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 import { Client, startNode } from "../../../../src/index.js";
 import type { ConsumeOptions, CursorRecord, ProglogError } from "../../../../src/index.js";
+import { Leases } from "../../../../src/service/cursors/leases.js";
 import { all, simulated } from "./world.js";
 
 async function salesWorld(nodes = 1) {
@@ -53,6 +54,32 @@ test("a second consumer waits, says once for whom, and continues when the first 
   await sell();
   expect([first.got, second.got]).toEqual([[0, 1], [2]]);
   expect(warnings).toEqual([expect.stringContaining("old holds the cursor billing")]);
+});
+
+test("a client that closes while its handler runs keeps the claim until it lapses", async () => {
+  const { cluster, start, sell } = await salesWorld();
+  const first = start({}, async () => new Promise(() => undefined));
+  await sell();
+  const second = start();
+  await first.client.close();
+  await cluster.advance(2000);
+  expect(second.got).toEqual([]);
+  await cluster.advance(6000);
+  expect(second.got).toEqual([0]);
+});
+
+test("claims that began at different times are renewed together", async () => {
+  const { cluster, sales, sell } = await salesWorld();
+  for (const cursor of ["a", "b", "c"]) {
+    await sell();
+    await sales.consume({ cursor }).next();
+  }
+  const renewedMs: number[] = [];
+  const extend = vi.spyOn(Leases.prototype, "extend");
+  onTestFinished(() => extend.mockRestore());
+  extend.mockImplementation(() => void renewedMs.push(cluster.nowMs));
+  await cluster.until(() => renewedMs.length >= 3);
+  expect(Math.max(...renewedMs) - Math.min(...renewedMs)).toBeLessThan(100);
 });
 
 test("with exclusive: false, both consumers get every record", async () => {

@@ -16,14 +16,17 @@ interface Link {
   readonly aheadMs?: (nowMs: number) => number;
 }
 
-/** Offers 5 MB a second for 12 s, and counts what happens after the first 4 s. */
-function offer({ bytesPerMs = Infinity, outMs = () => 0, backMs = 0, aheadMs = () => 0 }: Link) {
+/** Offers 5 MB a second for 12 s by default, and counts what happens after the first 4 s. */
+function offer(
+  { bytesPerMs = Infinity, outMs = () => 0, backMs = 0, aheadMs = () => 0 }: Link,
+  forMs = 12_000,
+) {
   const clock = { nowMs: 0, now: () => clock.nowMs };
   const pace = new PacedSending<AppendCall>(clock);
   const waiting: AppendCall[] = [];
   const open: (Batch<AppendCall> & { arrivalMs: number })[] = [];
   const counts = { good: 0, late: 0, heldBack: 0 };
-  for (let freeMs = 0; clock.nowMs < 12_000; clock.nowMs += 2) {
+  for (let freeMs = 0; clock.nowMs < forMs; clock.nowMs += 2) {
     const { nowMs } = clock;
     const delivery = { mayBeApplied: false };
     waiting.push({ size, startMs: nowMs, deadlineMs: nowMs + 1000, delivery } as AppendCall);
@@ -68,4 +71,9 @@ test("a link that has become longer limits nothing", () => {
 test("a leader whose clock jumps limits nothing", () => {
   const aheadMs = (nowMs: number) => (nowMs < 500 ? 0 : 3_600_000);
   expect(offer({ backMs: 300, aheadMs }).heldBack).toBe(0);
+});
+
+test("a leader whose clock runs slightly fast limits nothing", () => {
+  const aheadMs = (nowMs: number) => nowMs / 2000;
+  expect(offer({ backMs: 400, aheadMs }, 600_000).heldBack).toBe(0);
 });

@@ -1,6 +1,7 @@
 /** A cluster that is slow, or stalls, gets no more work, and the client refuses no more calls. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
+import { BusySignal } from "../../../../src/common/busy-signal.js";
 import type { ProglogError } from "../../../../src/index.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
@@ -120,6 +121,17 @@ test("appends beyond the capacity fail unsent, and the others keep their order",
   for await (const record of log.consume()) found.push(Number(record.text()));
   expect(found.filter((nth) => stored.includes(nth))).toEqual(stored);
   expect(found.length - stored.length).toBeLessThanOrEqual(errors.length - refused.length);
+});
+
+test("at a busy node, appends that fail unsent are overloaded", async () => {
+  const marks = vi.spyOn(BusySignal.prototype, "marks").mockReturnValue(true);
+  onTestFinished(() => marks.mockRestore());
+  const { cluster, log, offer } = await start(1);
+  cluster.node("n1").slowDisk({ ms: 50 });
+  const producer = log.producer({ batchRecordsMax: 2, appendsInFlightMax: 1 });
+  const errors = await offer(async () => producer.produce("x", { timeoutMs: 1000 }), 2);
+  const refused = errors.filter(({ outcome }) => outcome === "not_applied");
+  expect(new Set(refused.map(({ code }) => code))).toEqual(new Set(["overloaded"]));
 });
 
 test("atomic appends that have waited too long for a producer fail unsent", async () => {

@@ -355,6 +355,13 @@ test("a transaction that reads a key twice at once and writes it twice is refuse
   expect(await counters.endOffset()).toBe(0);
 });
 
+test("a transaction that catches the refusal of a lost update still fails", async () => {
+  const { client, counters, count } = await start();
+  const caught = client.transaction(async (tx) => Promise.allSettled([count(tx), count(tx)]));
+  await expect(caught).rejects.toThrow("update would be lost");
+  expect(await counters.endOffset()).toBe(0);
+});
+
 test("callers whose functions wait are rarely invited", async () => {
   const { cluster, client } = await simulated();
   const log = client.log<number>("a", { create: { keys: true }, json: true });

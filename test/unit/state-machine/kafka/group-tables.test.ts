@@ -176,3 +176,14 @@ test("all partitions of a topic have its settings, whenever they were added", ()
   expect(table.apply({ delete: [1] }).deleted).toEqual([1, 2, 3]);
   expect([table.find("t"), table.nextLog]).toEqual([undefined, 4]);
 });
+
+test("a restore ends a lapsed claim, so its holder can't resume it", () => {
+  const saved = {
+    ...emptyCheckpoint,
+    cursors: [{ ...row, isLapsed: true as const }],
+    floors,
+    named: { nextLog: 1, position: 0, defaultRetention: {}, logs: [], nextCursor: 3 },
+  };
+  const { cursors } = inheritCursors(saved, { number: Number, epoch: Number });
+  expect(cursors).toEqual([{ ...row, epoch: row.epoch + 1 }]);
+});
