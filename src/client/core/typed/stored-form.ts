@@ -106,7 +106,9 @@ interface LoneField {
  */
 function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): unknown {
   const probe = asRead(data);
-  const probed = [...loneFieldsIn(probe, output)];
+  // An instance of a class may hold any nested part of the input, without having read it.
+  const nested = mayHideData(output) ? () => [] : allFieldsIn;
+  const probed = [...loneFieldsIn(probe, output, nested)];
   if (probed.length === 0) return undefined;
   const read = new Set<number>();
   for (const [nth, { parent, name, added }] of probed.entries()) {
@@ -119,7 +121,7 @@ function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): 
   differenceOf(parse(probe), output);
   const input = asRead(data);
   for (const [nth, { parent, name, added, isDropped }] of [
-    ...loneFieldsIn(input, output),
+    ...loneFieldsIn(input, output, nested),
   ].entries()) {
     if (added !== undefined && read.has(nth)) parent[name] = added;
     if (added === undefined && (isDropped === true || !read.has(nth)))
@@ -128,10 +130,15 @@ function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): 
   return input;
 }
 
-function* loneFieldsIn(input: unknown, output: unknown): Generator<LoneField, void> {
+/** @param nested Lists the fields inside a part of the input that the output lacks. */
+function* loneFieldsIn(
+  input: unknown,
+  output: unknown,
+  nested: (part: unknown) => Iterable<LoneField>,
+): Generator<LoneField, void> {
   if (!isPlain(input)) return;
   if (!isPlain(output) || lengthOf(input) !== lengthOf(output)) {
-    if (!mayHideData(output)) yield* allFieldsIn(input);
+    yield* nested(input);
     return;
   }
   const [inputs, outputs] = [Object.keys(input), Object.keys(output)];
@@ -139,10 +146,10 @@ function* loneFieldsIn(input: unknown, output: unknown): Generator<LoneField, vo
   const addedNames = outputs.filter((name) => !Object.hasOwn(input, name));
   const mayHoldInput = addedNames.some((name) => mayHideData(output[name]));
   for (const name of inputs) {
-    if (Object.hasOwn(output, name)) yield* loneFieldsIn(input[name], output[name]);
+    if (Object.hasOwn(output, name)) yield* loneFieldsIn(input[name], output[name], nested);
     else if (!mayHoldInput) {
       yield { parent: input, name, isDropped: isSubset };
-      yield* allFieldsIn(input[name]);
+      yield* nested(input[name]);
     }
   }
   for (const name of addedNames) {
@@ -151,7 +158,7 @@ function* loneFieldsIn(input: unknown, output: unknown): Generator<LoneField, vo
   }
 }
 
-/** The fields, at any depth, of a part of the input that has no counterpart in the output. */
+/** Lists the fields of a value, at any depth. */
 function* allFieldsIn(input: unknown): Generator<LoneField, void> {
   if (!isPlain(input)) return;
   for (const name of Object.keys(input)) {

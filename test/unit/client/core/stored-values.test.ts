@@ -217,3 +217,12 @@ test.each<[string, StandardSchema<unknown, unknown>, unknown, unknown]>([
   const { client } = await watched();
   expect(await storedBy(client, schema, data)).toEqual(stored);
 });
+
+test("a nested field isn't dropped if a class elsewhere in the output may hold it", async () => {
+  const { client } = await watched();
+  const schema = z
+    .object({ id: z.number(), extra: z.unknown() })
+    .transform(({ extra }) => ({ id: new Wrapper(extra) }));
+  const data = { id: 1, extra: ada };
+  expect(await storedBy(client, schema, data)).toEqual(data);
+});
