@@ -3,6 +3,7 @@
  *
  * The leader notes when it last heard from each consumer, but only in memory. To end a lease, it
  * appends an entry. A new leader restarts each lease, so a change of leader alone never ends one.
+ * Nor does the time count in which the leader itself was stalled, and couldn't hear a renewal.
  * A claim only lapses, so its holder can resume it until another consumer claims the cursor.
  */
 import { claimLeaseMs } from "../../common/api/log-description.js";
@@ -45,6 +46,9 @@ export class Leases {
   #shortCheckedMs = -Infinity;
   #leadsSinceMs: number | undefined;
   #timer: Timer | undefined;
+  /** When the timer should fire, and how late it has been in all. */
+  #dueMs = Infinity;
+  #stalledMs = 0;
   /** Stops checking for expired leases. */
   readonly close: () => void;
 
@@ -57,7 +61,7 @@ export class Leases {
 
   /** Starts or renews a lease. */
   extend(lease: Lease, leaseMs = lease.leaseMs ?? this.#defaultMs): void {
-    this.#deadlines.set(keyOf(lease), this.#clock.now() + leaseMs);
+    this.#deadlines.set(keyOf(lease), this.#now() + leaseMs);
     this.watch();
   }
 
@@ -95,21 +99,33 @@ export class Leases {
     if (leftMs.length === 0) return;
     // No lease is shorter than `checkIntervalMs`, so a later one can't end before the next check.
     const nextMs = leftMs.reduce((min, ms) => (ms >= 1 && ms < min ? ms : min), checkIntervalMs);
+    this.#dueMs = this.#clock.now() + nextMs;
     this.#timer = this.#clock.setTimer(nextMs, () => {
-      this.#timer = undefined;
+      this.#forgetTimer();
       this.#endExpired();
       this.#passOverLate();
       this.watch();
     });
   }
 
+  #forgetTimer(): void {
+    this.#stalledMs += Math.max(0, this.#clock.now() - this.#dueMs);
+    this.#dueMs = Infinity;
+    this.#timer = undefined;
+  }
+
+  /** The time of leases. It stands still while the timer is late, so it only prolongs a lease. */
+  #now(): number {
+    return Math.min(this.#clock.now(), this.#dueMs) - this.#stalledMs;
+  }
+
   #lead(signal: AbortSignal): void {
     this.#deadlines.clear();
     this.#short.clear();
-    this.#leadsSinceMs = this.#clock.now();
+    this.#leadsSinceMs = this.#now();
     signal.addEventListener("abort", () => {
       this.#timer?.cancel();
-      this.#timer = undefined;
+      this.#forgetTimer();
       this.#leadsSinceMs = undefined;
     });
     this.watch();
@@ -130,7 +146,7 @@ export class Leases {
 
   /** Free shards must not wait for a consumer that hangs or has crashed. */
   #passOverLate(): void {
-    const nowMs = this.#clock.now();
+    const nowMs = this.#now();
     if (nowMs - this.#shortCheckedMs < checkIntervalMs) return;
     this.#shortCheckedMs = nowMs;
     const short = this.#replica.state.cursors
@@ -146,7 +162,7 @@ export class Leases {
   }
 
   #leftMs(lease: Lease): number {
-    const nowMs = this.#clock.now();
+    const nowMs = this.#now();
     const firstMs = Math.min((lease.leaseMs ?? Infinity) + findLeaderMs, this.#defaultMs);
     return (this.#deadlines.get(keyOf(lease)) ?? (this.#leadsSinceMs ?? nowMs) + firstMs) - nowMs;
   }

@@ -49,6 +49,16 @@ function logsOn(replica: Replica, id: string, peers: PeerCalls): ReplicatedLogs 
   });
 }
 
+/** Its timers fire on time. A jump would count as a stall of the leader, which ends no lease. */
+function steadyClock(): ManualClock {
+  const clock = manualClock();
+  const jump = clock.advance.bind(clock);
+  clock.advance = (ms) => {
+    for (let leftMs = ms; leftMs > 0; leftMs -= 1) jump(Math.min(1, leftMs));
+  };
+  return clock;
+}
+
 async function cluster(
   count: number,
   { claimMs: lastsMs, ...options }: Partial<ReplicaOptions> & { claimMs?: number | undefined } = {},
@@ -66,7 +76,7 @@ async function cluster(
   for (const { id } of net.members) {
     const replica = net.replica(id);
     const logs = logsOn(replica, id, peers);
-    const clock = manualClock();
+    const clock = steadyClock();
     const cursors = new Cursors({ replica, logs, clock, claimMs: lastsMs });
     open.push(cursors);
     nodes.push({
