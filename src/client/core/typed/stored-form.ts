@@ -25,8 +25,18 @@ export interface Appended {
 
 export const unfit = Symbol("unfit");
 
-/** Returns the value to store, or else the path of a field that would differ at each read. */
-export function storedFormOf({ data, output, parse, pause }: Appended): JsonValue | Path {
+/** A field that the schema doesn't read, but that an instance of a class in its output may hold. */
+export class DoubtfulField {
+  readonly name: string;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+}
+
+/** Returns the value to store, or else why not. A path is of a field that differs at each read. */
+export function storedFormOf(appended: Appended): JsonValue | Path | DoubtfulField {
+  const { data, output, parse, pause } = appended;
   const stored = (form: unknown): JsonValue => new JsonValue(JSON.stringify(form));
   if (differenceOf(output, data) === undefined) return stored(data);
   pause();
@@ -35,6 +45,7 @@ export function storedFormOf({ data, output, parse, pause }: Appended): JsonValu
   // A null would delete the record's key.
   if (output !== null && !mayHideData(output) && readsBack(output)) return stored(output);
   const fitted = unlessThrown(() => fittedInput(data, output, parse));
+  if (fitted instanceof DoubtfulField) return fitted;
   if (fitted !== undefined && readsBack(fitted)) return stored(fitted);
   const again = parse(asRead(data));
   // A rule such as "in the future" may refuse a second run.
@@ -96,19 +107,25 @@ interface LoneField {
   readonly added?: unknown;
   /** True if it's from the input, and no other field of its object can have absorbed it. */
   readonly isDropped?: boolean;
+  /** True if it's from the input, and an instance of a class may hold it without having read it. */
+  readonly mayBeHeld?: boolean;
+  /** True if the output has another field of its object. */
+  readonly hasKeptSibling?: boolean;
 }
 
 /**
  * Runs the schema once more, to see which lone fields it reads. It reads a default and a field that
  * it renames, but neither a field that it computes nor one that it ignores.
  *
+ * An object of which it reads nothing is passed on whole. But if it reads only a part, a field that
+ * a class may hold can be neither stored nor dropped.
+ *
  * @returns Undefined if the input is right as it is.
  */
 function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): unknown {
   const probe = asRead(data);
-  // An instance of a class may hold any nested part of the input, without having read it.
-  const nested = mayHideData(output) ? () => [] : allFieldsIn;
-  const probed = [...loneFieldsIn(probe, output, nested)];
+  const mayHide = mayHideData(output);
+  const probed = [...loneFieldsIn(probe, output, mayHide)];
   if (probed.length === 0) return undefined;
   const read = new Set<number>();
   for (const [nth, { parent, name, added }] of probed.entries()) {
@@ -119,37 +136,43 @@ function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): 
   }
   // The comparison reads the fields that the schema passes on without reading them.
   differenceOf(parse(probe), output);
+  const opened = new Set(probed.filter((_, nth) => read.has(nth)).map(({ parent }) => parent));
+  const doubtful = probed.find(
+    ({ parent, mayBeHeld = false, hasKeptSibling = false }, nth) =>
+      mayBeHeld && !read.has(nth) && (hasKeptSibling || opened.has(parent)),
+  );
+  if (doubtful !== undefined) return new DoubtfulField(doubtful.name);
   const input = asRead(data);
-  for (const [nth, { parent, name, added, isDropped }] of [
-    ...loneFieldsIn(input, output, nested),
-  ].entries()) {
+  for (const [nth, field] of [...loneFieldsIn(input, output, mayHide)].entries()) {
+    const { parent, name, added, isDropped = false, mayBeHeld = false } = field;
     if (added !== undefined && read.has(nth)) parent[name] = added;
-    if (added === undefined && (isDropped === true || !read.has(nth)))
+    if (added === undefined && !mayBeHeld && (isDropped || !read.has(nth)))
       Reflect.deleteProperty(parent, name);
   }
   return input;
 }
 
-/** @param nested Lists the fields inside a part of the input that the output lacks. */
+/** @param mayHide True if the whole output has an instance of a class. */
 function* loneFieldsIn(
   input: unknown,
   output: unknown,
-  nested: (part: unknown) => Iterable<LoneField>,
+  mayHide: boolean,
 ): Generator<LoneField, void> {
   if (!isPlain(input)) return;
   if (!isPlain(output) || lengthOf(input) !== lengthOf(output)) {
-    yield* nested(input);
+    yield* allFieldsIn(input, mayHide);
     return;
   }
   const [inputs, outputs] = [Object.keys(input), Object.keys(output)];
-  const isSubset = outputs.every((name) => differenceOf(input[name], output[name]) === undefined);
+  const isDropped = outputs.every((name) => differenceOf(input[name], output[name]) === undefined);
   const addedNames = outputs.filter((name) => !Object.hasOwn(input, name));
-  const mayHoldInput = addedNames.some((name) => mayHideData(output[name]));
+  const mayBeHeld = addedNames.some((name) => mayHideData(output[name]));
+  const hasKeptSibling = addedNames.length < outputs.length;
   for (const name of inputs) {
-    if (Object.hasOwn(output, name)) yield* loneFieldsIn(input[name], output[name], nested);
-    else if (!mayHoldInput) {
-      yield { parent: input, name, isDropped: isSubset };
-      yield* nested(input[name]);
+    if (Object.hasOwn(output, name)) yield* loneFieldsIn(input[name], output[name], mayHide);
+    else {
+      yield { parent: input, name, isDropped, mayBeHeld, hasKeptSibling };
+      yield* allFieldsIn(input[name], mayHide);
     }
   }
   for (const name of addedNames) {
@@ -159,11 +182,11 @@ function* loneFieldsIn(
 }
 
 /** Lists the fields of a value, at any depth. */
-function* allFieldsIn(input: unknown): Generator<LoneField, void> {
+function* allFieldsIn(input: unknown, mayBeHeld: boolean): Generator<LoneField, void> {
   if (!isPlain(input)) return;
   for (const name of Object.keys(input)) {
-    if (!Array.isArray(input)) yield { parent: input, name };
-    yield* allFieldsIn(input[name]);
+    if (!Array.isArray(input)) yield { parent: input, name, mayBeHeld };
+    yield* allFieldsIn(input[name], mayBeHeld);
   }
 }
 

@@ -13,7 +13,7 @@ import type { LogLookup } from "../log-lookup.js";
 import { json } from "../options/record-input.js";
 import type { JsonValue } from "../options/record-input.js";
 import { webClock } from "../web-system.js";
-import { asRead, storedFormOf, unfit } from "./stored-form.js";
+import { asRead, DoubtfulField, storedFormOf, unfit } from "./stored-form.js";
 
 interface Issue {
   readonly message: string;
@@ -70,6 +70,13 @@ export class Values<Input, Output> {
     }
     const output = this.#check(input);
     const stored = storedFormOf({ data, output, parse: this.#parse, pause: this.#pause });
+    if (stored instanceof DoubtfulField) {
+      const detail =
+        `The schema doesn't read the field ${stored.name}, so it may be a secret that must not be ` +
+        "stored. But the schema returns an instance of a class, which may need it. Remove the " +
+        "field before you append the value, or add it to the schema.";
+      throw this.#invalidValue(detail, undefined, undefined);
+    }
     if (!Array.isArray(stored)) return stored;
     paused.delete(this.#schema);
     const what = stored.filter(Boolean).join(".") || "value";

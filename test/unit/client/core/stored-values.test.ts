@@ -226,3 +226,23 @@ test("a nested field isn't dropped if a class elsewhere in the output may hold i
   const data = { id: 1, extra: ada };
   expect(await storedBy(client, schema, data)).toEqual(data);
 });
+
+test.each<[string, StandardSchema<unknown, unknown>, unknown, unknown]>([
+  ["is its output", named.transform((user) => new Wrapper(user)), adaWithSecret, ada],
+  [
+    "is a new field",
+    named.transform((user) => ({ ...user, wrapped: new Wrapper(user) })),
+    adaWithSecret,
+    ada,
+  ],
+  [
+    "holds the field's parent",
+    z.object({ user: named }).transform(({ user }) => new Wrapper(user)),
+    { user: adaWithSecret },
+    { user: ada },
+  ],
+])("an ignored field is refused if a class %s", async (_, schema, data, clean) => {
+  const { client } = await watched();
+  await expect(storedBy(client, schema, data)).rejects.toThrow("doesn't read the field secret");
+  expect(await storedBy(client, schema, clean)).toEqual(clean);
+});
