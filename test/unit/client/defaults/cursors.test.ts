@@ -208,3 +208,38 @@ test("a token that may only read is told how to consume without a claim", async 
   });
   expect(await all(reader.consume({ cursor: "billing", exclusive: false }))).toEqual([]);
 });
+
+test("a consumer that rarely commits throws if its cursor is moved ahead of it", async () => {
+  const { cluster, sales, start, sell } = await salesWorld();
+  await sell(100);
+  const consumer = start({}, async (record) => {
+    await cluster.clock.sleep(1000);
+    if (record.offset % 50 === 49) await record.commit();
+  });
+  await cluster.advance(5000);
+  await sales.setCursor("billing", 30);
+  await cluster.advance(60_000);
+  expect(consumer.failure).toMatchObject({ code: "cursor-moved", fields: { offset: 30 } });
+  expect(consumer.got.length).toBeLessThan(10);
+});
+
+test.each([0, 600, 1200, 1800])("a stalled leader ends no claim (after %i ms)", async (afterMs) => {
+  const { cluster, start, sell } = await salesWorld();
+  const holder = start();
+  await sell();
+  const standby = start();
+  await cluster.advance(afterMs);
+  const leader = cluster.leader();
+  leader?.pause();
+  await cluster.advance(9000);
+  leader?.resume();
+  await cluster.advance(15_000);
+  await sell();
+  expect([holder.got, holder.failure, standby.got]).toEqual([[0, 1], undefined, []]);
+});
+
+test.each([null, 0, "false"])("exclusive: %j doesn't turn the claim off", async (exclusive) => {
+  const { sales } = await salesWorld();
+  const records = sales.consume({ cursor: "billing", exclusive: exclusive as never });
+  await expect(records.next()).rejects.toThrow("Option exclusive must be true or false.");
+});
