@@ -68,7 +68,7 @@ function tablesOf(state: Checkpoint): Record<string, unknown> {
   const logs = (named?.logs ?? []).map(({ row }) => row);
   const starts = [...logsOf(state)].map(([log, { startOffset }]) => [log, startOffset]);
   const cursors = state.cursors.map(
-    ({ epoch: _epoch, holder: _holder, shares: _shares, ...kept }) => kept,
+    ({ epoch: _epoch, holder: _holder, isLapsed: _isLapsed, shares: _shares, ...kept }) => kept,
   );
   const defaults = named?.defaultRetention ?? {};
   const sorted = producers.map((row) => JSON.stringify(row)).sort();
