@@ -176,6 +176,8 @@ function* loneFieldsIn(
     }
   }
   for (const name of addedNames) {
+    // Bytes are no default, because JSON wouldn't give them back.
+    if (ArrayBuffer.isView(output[name])) continue;
     const added = unlessThrown(() => asRead(output[name]));
     if (added !== undefined) yield { parent: input, name, added };
   }
@@ -199,6 +201,8 @@ function differenceOf(one: unknown, other: unknown): Path | undefined {
   if (one === other || Object.is(one, other)) return undefined;
   if (typeof one === "function") return typeof other === "function" ? undefined : [];
   if (!isObject(one) || !isObject(other) || Array.isArray(one) !== Array.isArray(other)) return [];
+  if (ArrayBuffer.isView(one) || ArrayBuffer.isView(other))
+    return haveSameBytes(one, other) ? undefined : [];
   const [ones, others] = [fieldsOf(one), fieldsOf(other)];
   for (const name in ones) {
     const path = differenceOf(ones[name], others[name]);
@@ -206,6 +210,14 @@ function differenceOf(one: unknown, other: unknown): Path | undefined {
   }
   for (const name in others) if (others[name] !== undefined && !(name in ones)) return [name];
   return undefined;
+}
+
+/** Listing the fields of a large `Buffer` would block the program. */
+function haveSameBytes(one: object, other: object): boolean {
+  if (!ArrayBuffer.isView(one) || !ArrayBuffer.isView(other)) return false;
+  const ones = new Uint8Array(one.buffer, one.byteOffset, one.byteLength);
+  const others = new Uint8Array(other.buffer, other.byteOffset, other.byteLength);
+  return ones.length === others.length && ones.every((byte, at) => byte === others[at]);
 }
 
 /** The content of a `Date`, a `Map` or a `URL` isn't in its own fields. */

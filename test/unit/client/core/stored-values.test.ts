@@ -246,3 +246,25 @@ test.each<[string, StandardSchema<unknown, unknown>, unknown, unknown]>([
   await expect(storedBy(client, schema, data)).rejects.toThrow("doesn't read the field secret");
   expect(await storedBy(client, schema, clean)).toEqual(clean);
 });
+
+test.each(["file", "bytes"])(
+  "a schema's bytes in %s are neither listed nor written",
+  async (name) => {
+    const { client } = await watched();
+    const walks = vi.fn();
+    const decoded = (text: string) =>
+      Object.assign(Buffer.from(text, "base64"), { [Symbol.iterator]: walks, toJSON: walks });
+    const schema = z
+      .object({ file: z.string() })
+      .transform(({ file }) => ({ [name]: decoded(file) }));
+    expect(await storedBy(client, schema, { file: "cGRm" })).toEqual({ file: "cGRm" });
+    expect(walks).not.toHaveBeenCalled();
+  },
+);
+
+test("a schema that generates other bytes at each run is refused", async () => {
+  const { client } = await watched();
+  let runs = 0;
+  const schema = named.transform((user) => ({ ...user, salt: Uint8Array.of(0, (runs += 1)) }));
+  await expect(storedBy(client, schema, ada)).rejects.toThrow("a different salt each time");
+});
