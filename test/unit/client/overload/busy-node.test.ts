@@ -71,3 +71,28 @@ test.each([
   expect(outcomes.filter((outcome) => outcome === "done").length).toBeGreaterThan(4 * rateMin);
   expect(outcomes).not.toContain("unknown");
 });
+
+test("reads prefer the other follower while a busy one works off its backlog", async () => {
+  const marks = vi.spyOn(BusySignal.prototype, "marks").mockReturnValue(true);
+  onTestFinished(() => marks.mockRestore());
+  await using cluster = await TestCluster.start({ nodes: 3, seed: 1, realWaitMs: 0 });
+  const log = cluster.client().log("a", { create: { keys: true } });
+  await log.produce("1", { key: "k" });
+  const { life } = cluster.followers()[0] as unknown as SimulatedNode;
+  const { process } = present(life, "the node runs");
+  // This follower serves 50 messages a second, and an equal share would be 100 reads.
+  process.messageMs = 20;
+  const ends = [];
+  for (let nth = 0; nth < 3000; nth += 1) {
+    ends.push(
+      log
+        .stream("k")
+        .last({ timeoutMs: 1000 })
+        .then(Boolean, () => false),
+    );
+    await cluster.advance(5);
+  }
+  await cluster.advance(2000);
+  const successes = (await Promise.all(ends)).slice(-1000).filter(Boolean);
+  expect(successes.length).toBeGreaterThan(950);
+});
