@@ -125,7 +125,7 @@ interface LoneField {
 function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): unknown {
   const probe = asRead(data);
   const mayHide = mayHideData(output);
-  const probed = [...loneFieldsIn(probe, output, mayHide)];
+  const probed = loneFieldsIn(probe, output, mayHide);
   if (probed.length === 0) return undefined;
   const read = new Set<number>();
   for (const [nth, { parent, name, added }] of probed.entries()) {
@@ -142,54 +142,58 @@ function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): 
       mayBeHeld && !read.has(nth) && (hasKeptSibling || opened.has(parent)),
   );
   if (doubtful !== undefined) return new DoubtfulField(doubtful.name);
+  const changes = probed.map(({ added, isDropped = false, mayBeHeld = false }, nth) =>
+    added === undefined ? !mayBeHeld && (isDropped || !read.has(nth)) : read.has(nth),
+  );
+  if (!changes.includes(true)) return undefined;
   const input = asRead(data);
-  for (const [nth, field] of [...loneFieldsIn(input, output, mayHide)].entries()) {
-    const { parent, name, added, isDropped = false, mayBeHeld = false } = field;
-    if (added !== undefined && read.has(nth)) parent[name] = added;
-    if (added === undefined && !mayBeHeld && (isDropped || !read.has(nth)))
-      Reflect.deleteProperty(parent, name);
+  for (const [nth, { parent, name, added }] of loneFieldsIn(input, output, mayHide).entries()) {
+    if (changes[nth] !== true) continue;
+    if (added === undefined) Reflect.deleteProperty(parent, name);
+    else parent[name] = added;
   }
   return input;
 }
 
 /** @param mayHide True if the whole output has an instance of a class. */
-function* loneFieldsIn(
+function loneFieldsIn(
   input: unknown,
   output: unknown,
   mayHide: boolean,
-): Generator<LoneField, void> {
-  if (!isPlain(input)) return;
-  if (!isPlain(output) || lengthOf(input) !== lengthOf(output)) {
-    yield* allFieldsIn(input, mayHide);
-    return;
-  }
+  found: LoneField[] = [],
+): LoneField[] {
+  if (!isPlain(input) || differenceOf(input, output) === undefined) return found;
+  if (!isPlain(output) || lengthOf(input) !== lengthOf(output))
+    return allFieldsIn(input, mayHide, found);
   const [inputs, outputs] = [Object.keys(input), Object.keys(output)];
   const isDropped = outputs.every((name) => differenceOf(input[name], output[name]) === undefined);
   const addedNames = outputs.filter((name) => !Object.hasOwn(input, name));
   const mayBeHeld = addedNames.some((name) => mayHideData(output[name]));
   const hasKeptSibling = addedNames.length < outputs.length;
   for (const name of inputs) {
-    if (Object.hasOwn(output, name)) yield* loneFieldsIn(input[name], output[name], mayHide);
+    if (Object.hasOwn(output, name)) loneFieldsIn(input[name], output[name], mayHide, found);
     else {
-      yield { parent: input, name, isDropped, mayBeHeld, hasKeptSibling };
-      yield* allFieldsIn(input[name], mayHide);
+      found.push({ parent: input, name, isDropped, mayBeHeld, hasKeptSibling });
+      allFieldsIn(input[name], mayHide, found);
     }
   }
   for (const name of addedNames) {
     // Bytes are no default, because JSON wouldn't give them back.
     if (ArrayBuffer.isView(output[name])) continue;
     const added = unlessThrown(() => asRead(output[name]));
-    if (added !== undefined) yield { parent: input, name, added };
+    if (added !== undefined) found.push({ parent: input, name, added });
   }
+  return found;
 }
 
-/** Lists the fields of a value, at any depth. */
-function* allFieldsIn(input: unknown, mayBeHeld: boolean): Generator<LoneField, void> {
-  if (!isPlain(input)) return;
+/** Adds the fields of a value, at any depth. */
+function allFieldsIn(input: unknown, mayBeHeld: boolean, found: LoneField[]): LoneField[] {
+  if (!isPlain(input)) return found;
   for (const name of Object.keys(input)) {
-    if (!Array.isArray(input)) yield { parent: input, name, mayBeHeld };
-    yield* allFieldsIn(input[name], mayBeHeld);
+    if (!Array.isArray(input)) found.push({ parent: input, name, mayBeHeld });
+    allFieldsIn(input[name], mayBeHeld, found);
   }
+  return found;
 }
 
 function lengthOf(value: object): number | undefined {
@@ -200,7 +204,9 @@ function lengthOf(value: object): number | undefined {
 function differenceOf(one: unknown, other: unknown): Path | undefined {
   if (one === other || Object.is(one, other)) return undefined;
   if (typeof one === "function") return typeof other === "function" ? undefined : [];
-  if (!isObject(one) || !isObject(other) || Array.isArray(one) !== Array.isArray(other)) return [];
+  if (!isObject(one) || !isObject(other)) return [];
+  if (Array.isArray(one) && Array.isArray(other)) return differenceOfItems(one, other);
+  if (Array.isArray(one) || Array.isArray(other)) return [];
   if (ArrayBuffer.isView(one) || ArrayBuffer.isView(other))
     return haveSameBytes(one, other) ? undefined : [];
   const [ones, others] = [fieldsOf(one), fieldsOf(other)];
@@ -209,6 +215,15 @@ function differenceOf(one: unknown, other: unknown): Path | undefined {
     if (path !== undefined) return [name, ...path];
   }
   for (const name in others) if (others[name] !== undefined && !(name in ones)) return [name];
+  return undefined;
+}
+
+/** Listing the indexes of an array would cost more than all the rest of an append. */
+function differenceOfItems(ones: readonly unknown[], others: readonly unknown[]): Path | undefined {
+  for (let nth = 0; nth < Math.max(ones.length, others.length); nth += 1) {
+    const path = differenceOf(ones[nth], others[nth]);
+    if (path !== undefined) return [`${nth}`, ...path];
+  }
   return undefined;
 }
 
