@@ -109,11 +109,23 @@ export function transportOf(call: object): Pick<Layer, "transport" | "http2Strea
   return layerWith("decoder", call) ?? {};
 }
 
+/** The sessions that `keepProcess` has released. */
+const released = new WeakSet<Transport["session"]>();
+
 /** Decides whether a connection that has only this call keeps the process alive. */
 export function keepProcess(call: object, isKept: boolean): void {
   const { transport } = transportOf(call);
-  if (isKept) transport?.session.ref();
-  else if (transport?.activeCalls.size === 1) transport.session.unref();
+  if (transport === undefined) return;
+  if (isKept) keepProcessFor(transport.session);
+  else if (transport.activeCalls.size === 1) {
+    released.add(transport.session);
+    transport.session.unref();
+  }
+}
+
+/** Undoes a release, and only that, because each `ref()` adds a listener to a closed socket. */
+export function keepProcessFor(session: Transport["session"]): void {
+  if (released.delete(session)) session.ref();
 }
 
 /** Lets `decide` choose when a call that has reached its deadline ends on this side. */

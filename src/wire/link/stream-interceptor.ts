@@ -12,6 +12,7 @@
 import { status } from "@grpc/grpc-js";
 
 import { statusOfPage, unprocessedText } from "../call-errors.js";
+import { keepProcessFor } from "./client-internals.js";
 import type { StreamInterceptor, Transport } from "./client-internals.js";
 
 /** What is known of the other side of the connections to one address. */
@@ -35,7 +36,7 @@ export function streamInterceptorOf(
   return (listener, start) => {
     if (activeCalls.size >= streamsMax) throw new Error("the connection has no free stream");
     // grpc-js does this only for a first call, but an idle stream of calls may have undone it.
-    session.ref();
+    keepProcessFor(session);
     const exchange = start({
       onReceiveMetadata: (metadata) => {
         const { httpStatusCode = 0 } = exchange;
