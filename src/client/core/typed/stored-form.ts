@@ -44,9 +44,8 @@ export function storedFormOf(appended: Appended): JsonValue | Path | DoubtfulFie
     unlessThrown(() => differenceOf(parse(asRead(form)), output) === undefined) === true;
   // A null would delete the record's key.
   if (output !== null && !mayHideData(output) && readsBack(output)) return stored(output);
-  const fitted = unlessThrown(() => fittedInput(data, output, parse));
-  if (fitted instanceof DoubtfulField) return fitted;
-  if (fitted !== undefined && readsBack(fitted)) return stored(fitted);
+  const fitted = unlessThrown(() => fittedInput(appended, readsBack));
+  if (fitted !== undefined) return fitted instanceof DoubtfulField ? fitted : stored(fitted);
   const again = parse(asRead(data));
   // A rule such as "in the future" may refuse a second run.
   return (again === unfit ? undefined : differenceOf(again, output)) ?? stored(data);
@@ -82,11 +81,24 @@ function isOmitted(part: unknown): boolean {
 
 /** A private field or a closure can hold data that neither JSON nor a comparison shows. */
 function mayHideData(value: unknown): boolean {
+  return hasInstance(value, (instance) => !(instance instanceof Date));
+}
+
+/** Only a program's own classes do that with an input. Built-in ones, such as `URL`, have a tag. */
+function mayHoldInput(value: unknown): boolean {
+  return hasInstance(value, (instance) =>
+    instance instanceof Map || instance instanceof Set
+      ? mayHoldInput([...instance])
+      : Object.prototype.toString.call(instance) === "[object Object]",
+  );
+}
+
+/** True if a value contains a function, or an instance of a class that passes a test. */
+function hasInstance(value: unknown, test: (instance: object) => boolean): boolean {
   if (!isObject(value)) return typeof value === "function";
-  if (Array.isArray(value)) return value.some(mayHideData);
-  if (value instanceof Date) return false;
-  if (!isPlain(value)) return true;
-  for (const name in value) if (mayHideData(value[name])) return true;
+  if (Array.isArray(value)) return value.some((item) => hasInstance(item, test));
+  if (!isPlain(value)) return test(value);
+  for (const name in value) if (hasInstance(value[name], test)) return true;
   return false;
 }
 
@@ -117,14 +129,17 @@ interface LoneField {
  * Runs the schema once more, to see which lone fields it reads. It reads a default and a field that
  * it renames, but neither a field that it computes nor one that it ignores.
  *
- * An object of which it reads nothing is passed on whole. But if it reads only a part, a field that
- * a class may hold can be neither stored nor dropped.
+ * If it reads only a part of an object, a field that a class may hold can be neither stored nor
+ * dropped. If it reads nothing, it may pass the object on whole, or depend on the names in it.
  *
- * @returns Undefined if the input is right as it is.
+ * @returns Undefined if the input needs no change, or if no changed one reads back the same.
  */
-function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): unknown {
+function fittedInput(
+  { data, output, parse }: Appended,
+  readsBack: (form: unknown) => boolean,
+): unknown {
   const probe = asRead(data);
-  const mayHide = mayHideData(output);
+  const mayHide = mayHoldInput(output);
   const probed = loneFieldsIn(probe, output, mayHide);
   if (probed.length === 0) return undefined;
   const read = new Set<number>();
@@ -137,25 +152,31 @@ function fittedInput(data: unknown, output: unknown, parse: Appended["parse"]): 
   // The comparison reads the fields that the schema passes on without reading them.
   differenceOf(parse(probe), output);
   const opened = new Set(probed.filter((_, nth) => read.has(nth)).map(({ parent }) => parent));
-  const doubtful = probed.find(
-    ({ parent, mayBeHeld = false, hasKeptSibling = false }, nth) =>
-      mayBeHeld && !read.has(nth) && (hasKeptSibling || opened.has(parent)),
-  );
-  if (doubtful !== undefined) return new DoubtfulField(doubtful.name);
-  const changes = probed.map(({ added, isDropped = false, mayBeHeld = false }, nth) =>
-    added === undefined ? !mayBeHeld && (isDropped || !read.has(nth)) : read.has(nth),
-  );
-  if (!changes.includes(true)) return undefined;
-  const input = asRead(data);
-  for (const [nth, { parent, name, added }] of loneFieldsIn(input, output, mayHide).entries()) {
-    if (changes[nth] !== true) continue;
-    if (added === undefined) Reflect.deleteProperty(parent, name);
-    else parent[name] = added;
+  const isPartlyUsed = ({ parent, hasKeptSibling = false }: LoneField): boolean =>
+    hasKeptSibling || opened.has(parent);
+  const changes: number[] = [];
+  const sureChanges: number[] = [];
+  for (const [nth, field] of probed.entries()) {
+    const { name, added, isDropped = false, mayBeHeld = false } = field;
+    if (mayBeHeld && !read.has(nth) && isPartlyUsed(field)) return new DoubtfulField(name);
+    if (added === undefined ? mayBeHeld || (read.has(nth) && !isDropped) : !read.has(nth)) continue;
+    changes.push(nth);
+    if (isPartlyUsed(field)) sureChanges.push(nth);
   }
-  return input;
+  for (const chosen of [changes, sureChanges]) {
+    if (chosen.length === 0) break;
+    const input = asRead(data);
+    const fields = loneFieldsIn(input, output, mayHide);
+    for (const { parent, name, added } of chosen.flatMap((nth) => fields[nth] ?? [])) {
+      if (added === undefined) Reflect.deleteProperty(parent, name);
+      else parent[name] = added;
+    }
+    if (readsBack(input)) return input;
+  }
+  return undefined;
 }
 
-/** @param mayHide True if the whole output has an instance of a class. */
+/** @param mayHide True if any part of the output may hold the input. */
 function loneFieldsIn(
   input: unknown,
   output: unknown,
@@ -168,7 +189,7 @@ function loneFieldsIn(
   const [inputs, outputs] = [Object.keys(input), Object.keys(output)];
   const isDropped = outputs.every((name) => differenceOf(input[name], output[name]) === undefined);
   const addedNames = outputs.filter((name) => !Object.hasOwn(input, name));
-  const mayBeHeld = addedNames.some((name) => mayHideData(output[name]));
+  const mayBeHeld = addedNames.some((name) => mayHoldInput(output[name]));
   const hasKeptSibling = addedNames.length < outputs.length;
   for (const name of inputs) {
     if (Object.hasOwn(output, name)) loneFieldsIn(input[name], output[name], mayHide, found);

@@ -208,6 +208,21 @@ test.each<[string, StandardSchema<unknown, unknown>, unknown, unknown]>([
     [ada, ada],
   ],
   [
+    "uses only the names in another field",
+    z.object({ flags: z.unknown().transform((flags) => Object.keys(flags as object)) }),
+    { flags: { beta: true }, secret: "s" },
+    { flags: { beta: true } },
+  ],
+  [
+    "reduces its parent, and makes a URL elsewhere",
+    z.object({
+      url: z.string().transform((url) => new URL(url)),
+      user: named.transform(({ name }) => name),
+    }),
+    { url: "http://a.test/", user: adaWithSecret },
+    { url: "http://a.test/", user: ada },
+  ],
+  [
     "passes another field on unread",
     z.object({ extra: z.unknown() }).transform(({ extra }) => ({ more: extra })),
     { extra: ada, secret: "s" },
