@@ -183,7 +183,7 @@ export class RangeReader<B extends Batch> {
           yield this.#accept(await this.#holeBefore(batch, visit), visit);
         if (batch.offset >= this.#next) yield this.#accept(batch, visit);
         else if (end > this.#next) yield this.#accept(format.from(batch, this.#next), visit);
-        else this.#noteLife(visit);
+        else if (match !== undefined) this.#noteLife(visit);
         const isSettled = follow && parts.clock.now() - visit.openedMs >= standbyStayMs;
         if (isSettled && parts.servers.shouldLeave?.(visit.address) === true) return "more";
       }
@@ -273,7 +273,7 @@ export class RangeReader<B extends Batch> {
       }
       if (this.#takesSilenceForFailure) throw silent(address);
       const better = await this.#findBetter(visit);
-      if (better === undefined || stream.hasNext) continue;
+      if (better === undefined) continue;
       if (better === address && (this.#hedge(visit) || isEarly)) continue;
       this.#better = better;
       this.#setbacks.silences += 1;
@@ -326,8 +326,8 @@ export class RangeReader<B extends Batch> {
   }
 
   /**
-   * Looks for a server that has the missing record. Stops if the record arrives meanwhile, because
-   * the other servers may hang.
+   * Looks for a server that has the missing record. Stops if the record starts to arrive meanwhile,
+   * because the other servers may hang.
    */
   async #findBetter({ address, stream }: Visit<B>): Promise<string | undefined> {
     const { signal } = this.#range;
@@ -337,10 +337,10 @@ export class RangeReader<B extends Batch> {
       const better = await this.#finder.betterThan(address, this.#next, search.signal);
       if (better === undefined)
         await this.#resumption.tryCheck(this.#fingerprintsAt(address, search.signal));
-      return better;
+      return search.signal.aborted ? undefined : better;
     } catch (error) {
       signal.throwIfAborted();
-      if (!stream.hasNext) throw error;
+      if (!search.signal.aborted) throw error;
       return undefined;
     } finally {
       stop();
@@ -377,8 +377,8 @@ export class RangeReader<B extends Batch> {
     const { isFault, retryAfterMs = 0 } = await this.#source.classify(error, this.#range);
     if (isFault && (this.#setbacks.faults += 1) >= faultsMax) throw error;
     const isFirst = (this.#setbacks.failures += 1) === 1;
-    if (this.#better !== undefined) servers.leave?.(address, this.#better);
-    servers.failed(address, error);
+    if (this.#better !== undefined && servers.leave) servers.leave(address, this.#better);
+    else servers.failed(address, error);
     this.#failed.push(address);
     const hasUntried = servers.hasUntried(this.#failed);
     this.#relay?.onFailure(error, { openedMs, isFirst, hasUntried });

@@ -32,7 +32,11 @@ export interface BatchFormat<B extends Batch> {
 export interface ReadStream<B> {
   /** True if `take` has something to return. */
   readonly hasNext: boolean;
-  /** Calls `wake` when `hasNext` becomes true. @returns A function that stops waiting. */
+  /**
+   * Calls `wake` when `hasNext` becomes true, and maybe for each part of a batch.
+   *
+   * @returns A function that stops waiting.
+   */
   onNext(wake: () => void): () => void;
   /** True if a part of the next batch has arrived since the last call. */
   hasAdvanced(): boolean;

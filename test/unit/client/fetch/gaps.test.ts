@@ -1,7 +1,7 @@
 /** A consumer over HTTP never passes a record that a server has left out, unless it is removed. */
 import { expect, test } from "vitest";
 
-import { linesOf, manualHttp, shown, timestamp, watchLoop } from "./manual-http.js";
+import { linesOf, manualHttp, shown, timestamp, watch, watchLoop } from "./manual-http.js";
 
 test.each([true, false])("a loop asks another server for a gap (follow: %s)", async (follow) => {
   const { client, next } = manualHttp();
@@ -30,6 +30,16 @@ test("a loop throws if every server has the gap", async () => {
       message: 'The server left out the records from 0 to 1. Context: log "default".',
     },
   });
+});
+
+test("a repeated record before each gap doesn't keep a consumer trying", async () => {
+  const { client, next } = manualHttp();
+  const loop = watchLoop(client.consume({ from: 1, timeoutMs: 60_000 }));
+  for (let nth = 0; nth < 10; nth += 1) {
+    await (await (await next(1000)).stream()).write(linesOf(0, 5));
+    await (await next()).answer(shown(1));
+  }
+  expect(loop).toMatchObject({ offsets: [], error: { code: "internal" } });
 });
 
 const billion = 1_000_000_000;
@@ -74,4 +84,26 @@ test("a new cursor ignores the start of a deleted log that a lagging node still 
   await (await next()).refuse("unknown-cursor");
   await (await next()).answer({ name: "a", id: 1, startOffset: 7, endOffset: 9 });
   expect((await next()).body).toMatchObject({ offset: 0 });
+});
+
+test("a cursor that follows the log's start isn't taken for moved, even if a node lags", async () => {
+  const { client, clock, requests } = manualHttp();
+  const records = client.consume({ cursor: "c", follow: true });
+  const first = watch(records.next());
+  let answeredCount = 0;
+  for (let nth = 0; nth < 20; nth += 1) {
+    await clock.advance(250);
+    const start = first.isDone ? 5 : 0;
+    const log = { id: 0, name: "default", endOffset: 10 };
+    for (const asked of requests.slice(answeredCount, (answeredCount = requests.length))) {
+      const { pathname } = asked.url;
+      if (pathname.includes("cursors"))
+        await asked.answer({ name: "c", id: 1, epoch: 1, offset: start, lag: 10 - start });
+      else if (pathname === "/logs") await asked.answer({ logs: [{ ...log, startOffset: start }] });
+      else if ("from" in asked.query) await (await asked.stream()).write(linesOf(0, 1));
+      else await asked.answer({ ...log, startOffset: 0 });
+    }
+  }
+  expect(requests.map(({ url }) => url.pathname)).toContain("/logs");
+  expect((await records.next()).value).toMatchObject({ offset: 1 });
 });

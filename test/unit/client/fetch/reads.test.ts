@@ -116,6 +116,30 @@ test("a record may take longer than the loop's time limit while parts of it arri
   expect(loop).toEqual({ offsets: [0], isDone: true, value: undefined });
 });
 
+test("a record that arrives slowly after two failures isn't timed out", async () => {
+  const { client, clock, next } = manualHttp();
+  const loop = watchLoop(client.consume({ from: 0, timeoutMs: 4000 }));
+  await (await next()).breakOff();
+  await (await next()).breakOff();
+  const stream = await (await next(50)).stream();
+  for (const part of linesOf(0)) {
+    await clock.advance(500);
+    await stream.write(part);
+  }
+  expect(loop).toEqual({ offsets: [0], isDone: false });
+});
+
+test("a consumer keeps a stream whose record starts to arrive during a search", async () => {
+  const { client, next } = manualHttp();
+  watchLoop(client.consume({ from: 0, follow: true }));
+  const first = await next();
+  const stream = await first.stream();
+  const search = await next(3000);
+  await stream.write(linesOf(0).slice(0, 10));
+  await search.answer(shown(0));
+  expect(first.init.signal?.aborted).toBe(false);
+});
+
 test("a loop without follow gives each silent server twice the time of the one before", async () => {
   const { client, clock, next } = manualHttp();
   watchLoop(client.consume({ from: 0, timeoutMs: 60_000 }));
