@@ -95,11 +95,8 @@ function mayHoldInput(value: unknown): boolean {
 
 /** True if a value contains a function, or an instance of a class that passes a test. */
 function hasInstance(value: unknown, test: (instance: object) => boolean): boolean {
-  if (!isObject(value)) return typeof value === "function";
-  if (Array.isArray(value)) return value.some((item) => hasInstance(item, test));
-  if (!isPlain(value)) return test(value);
-  for (const name in value) if (hasInstance(value[name], test)) return true;
-  return false;
+  if (isPlain(value)) return Object.values(value).some((part) => hasInstance(part, test));
+  return isObject(value) ? test(value) : typeof value === "function";
 }
 
 /** A schema may throw for its own output, and that may have no JSON. */

@@ -25,6 +25,7 @@ import type { BackupSummary } from "../../../../src/storage/backup-file.js";
 import { readWholeFile } from "../../../../src/storage/disk/disk.js";
 import { inspectDirectory } from "../../../../src/storage/inspect/inspect.js";
 import { freePorts } from "../../../support/cluster/ports.js";
+import { all } from "../../client/defaults/world.js";
 import { FakeCluster, refusal } from "../../client/grpc/fake-cluster.js";
 import { manualClock, quickDisk } from "../../storage/simulated.js";
 
@@ -167,8 +168,8 @@ test("a backup copies exactly its range, and fails if the log ends before that d
     signal: new AbortController().signal,
   });
   await source.bounds();
-  expect(await Array.fromAsync(source.batches(1, 2, 0))).toMatchObject([{ offset: 1, count: 1 }]);
-  await expect(Array.fromAsync(source.batches(0, 4, 0))).rejects.toThrow("ends at 3 now, not at 4");
+  expect(await all(source.batches(1, 2, 0))).toMatchObject([{ offset: 1, count: 1 }]);
+  await expect(all(source.batches(0, 4, 0))).rejects.toThrow("ends at 3 now, not at 4");
   await source.close();
 });
 
