@@ -245,7 +245,7 @@ function differenceOfItems(ones: readonly unknown[], others: readonly unknown[])
   return undefined;
 }
 
-/** Listing the fields of a large `Buffer` would block the program. */
+/** Listing many bytes as fields would block the program. */
 function haveSameBytes(one: object, other: object): boolean {
   if (!ArrayBuffer.isView(one) || !ArrayBuffer.isView(other)) return false;
   const ones = new Uint8Array(one.buffer, one.byteOffset, one.byteLength);

@@ -72,8 +72,8 @@ export class Values<Input, Output> {
     const stored = storedFormOf({ data, output, parse: this.#parse, pause: this.#pause });
     if (stored instanceof DoubtfulField) {
       const detail =
-        `The schema doesn't read the field ${stored.name}, so it may be a secret that must not be ` +
-        "stored. But the schema returns an instance of a class, which may need it. Remove the " +
+        `The schema doesn't read the field ${stored.name}, so it may be a secret that must not ` +
+        "be stored. But the schema returns an instance of a class, which may need it. Remove the " +
         "field before you append the value, or add it to the schema.";
       throw this.#invalidValue(detail, undefined, undefined);
     }
