@@ -10,8 +10,9 @@ import { gatewayOptions } from "../../../src/agent/options/gateway-options.js";
 import { resolveOptions } from "../../../src/agent/options/option-sources.js";
 import { HttpClient } from "../../../src/client/http.js";
 import { Client, startNode } from "../../../src/index.js";
-import type { EmbeddedNode, NodeOptions } from "../../../src/index.js";
+import type { EmbeddedNode, NodeOptions, ProglogError } from "../../../src/index.js";
 import { silentLogger } from "../../../src/observability/logger.js";
+import { all } from "../client/defaults/world.js";
 
 const patient = { timeout: 60_000 };
 
@@ -60,8 +61,8 @@ test("an empty founder gets no call of a running client, or of a new one", patie
   const [writers, readers] = [await clientsOf(nodes), await clientsOf(nodes)];
   for (const client of [...writers, ...readers]) await client.produce("before");
   const founder = await replace(first);
-  const all = [...writers, ...(await clientsOf(nodes))];
-  for (const [nth, client] of all.entries()) {
+  const everyone = [...writers, ...(await clientsOf(nodes))];
+  for (const [nth, client] of everyone.entries()) {
     expect(await client.produce("after")).toMatchObject({ offset: 6 + nth });
     await client.createLog(`log-${nth}`);
   }
@@ -73,8 +74,18 @@ test("a tie refuses all calls, until one of the clusters stops", patient, async 
   const [one, other] = [await start(), await start()];
   const clients = await clientsOf([one, other]);
   const limits = { timeoutMs: 500 };
+  /** A gateway carries out an append even if its sender has timed out. */
+  const unknown = new Set<string>();
+  let count = 0;
+  const produce = async (client: Client | HttpClient): Promise<unknown> => {
+    const value = `x${(count += 1)}`;
+    return client.produce(value, limits).catch((error: unknown) => {
+      if ((error as ProglogError).outcome === "unknown") unknown.add(value);
+      throw error;
+    });
+  };
   const calls = clients.flatMap((client) => [
-    async () => client.produce("x", limits),
+    async () => produce(client),
     async () => client.createLog("x", limits),
     async () => client.endOffset(limits),
   ]);
@@ -85,7 +96,8 @@ test("a tie refuses all calls, until one of the clusters stops", patient, async 
     expect(await client.logs()).toMatchObject([{ endOffset: 0 }]);
   await one.close();
   for (const client of clients) await client.produce("y");
-  expect(await other.client.endOffset()).toBe(3);
+  const stored = (await all(other.client.consume())).map((record) => record.text());
+  expect(stored.filter((value) => !unknown.delete(value))).toEqual(["y", "y", "y"]);
 });
 
 test("programs go on in a cluster that has replaced theirs", patient, async () => {
