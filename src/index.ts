@@ -12,7 +12,7 @@ import type { RunningNode } from "./agent/running-node.js";
 import { UsageError } from "./common/usage-error.js";
 import { Client } from "./client/client.js";
 import { partsOf } from "./client/core/log-base.js";
-import type { ClusterStatus } from "./client/grpc/cluster-admin.js";
+import type { ClusterStatus } from "./common/api/cluster-status.js";
 import type { SecretOptions } from "./client/grpc/secrets.js";
 import { ProglogError, errorTable } from "./common/errors.js";
 import type { Logger } from "./observability/logger.js";
@@ -108,15 +108,14 @@ export type {
   SchemaOptions,
 } from "./client/core/logs.js";
 export type { ClientLog, RecordStream, StreamValue, TypedLog } from "./client/grpc/client-log.js";
+export type { AddedMember } from "./common/api/cluster-change.js";
 export type {
-  AddedMember,
-  AdminOptions,
-  ClusterAdmin,
   ClusterStatus,
   Explanation,
   Finding,
   MemberStatus,
-} from "./client/grpc/cluster-admin.js";
+} from "./common/api/cluster-status.js";
+export type { CallOptions as AdminOptions } from "./client/core/calls.js";
 export type { CursorRecord } from "./client/core/cursors/cursor-record.js";
 export type {
   KeyHistoryOptions,
@@ -153,7 +152,7 @@ export type {
 export { ConsumedRecord, JsonValue, json } from "./client/grpc/record.js";
 export type { RecordDetails, RecordHeader } from "./common/api/record-details.js";
 export type { RecordInput, RecordValue } from "./client/grpc/record.js";
-export type { ServerInfo } from "./client/grpc/servers.js";
+export type { ClusterAdmin, ServerInfo } from "./client/core/cluster-admin.js";
 export type { MembershipEvent, MembershipEventType } from "./service/api.js";
 export { StartError } from "./agent/start-error.js";
 export { UsageError };

@@ -12,8 +12,8 @@
  */
 import type { KnownCluster } from "../client/core/cluster-rules.js";
 import type { ClientChannels } from "../client/grpc/node-calls.js";
-import { Servers } from "../client/grpc/servers.js";
-import type { ServerInfo } from "../client/grpc/servers.js";
+import type { ServerInfo } from "../client/core/cluster-admin.js";
+import { Members } from "../client/core/servers/members.js";
 import { linkedAbort } from "../common/abort.js";
 import { sleep } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
@@ -89,7 +89,7 @@ const roundPauseMs = 50;
 const refusedMax = 64;
 
 export class GatewayMembers {
-  readonly servers: Servers;
+  readonly servers: Members;
   readonly fallbacks: FallbackAddresses;
   readonly clock: Clock;
   /** The bounds of the default log. */
@@ -128,7 +128,7 @@ export class GatewayMembers {
     this.clock = clock;
     this.#options = { ...defaults, ...options };
     this.fallbacks = new FallbackAddresses(parts);
-    this.servers = new Servers({
+    this.servers = new Members({
       seeds: join,
       discovery: true,
       readsFromMembers: true,
@@ -158,8 +158,7 @@ export class GatewayMembers {
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
-    this.servers.choice.close();
-    this.servers.liveness.close();
+    this.servers.close();
   }
 
   get clusterId(): string | null {

@@ -5,8 +5,8 @@
  *
  * Invariants: each try may last until the read's deadline. No try outlives the read.
  */
-import { readRules, withRetries } from "../client/core/retries.js";
-import type { Deadline, Route, Try } from "../client/core/retries.js";
+import { withRetries } from "../client/core/retries.js";
+import type { Deadline, RetryParts, Try } from "../client/core/retries.js";
 import type { CallLimits } from "../client/grpc/node-calls.js";
 import { linkedAbort } from "../common/abort.js";
 import type { Clock, Timer } from "../common/clock.js";
@@ -14,9 +14,7 @@ import { ProglogError } from "../common/errors.js";
 import { lateError, withDeadlineExtension } from "../wire/call-options.js";
 import type { WatchLate } from "../wire/call-options.js";
 
-export interface OverlapParts {
-  readonly clock: Clock;
-  readonly route: Route;
+export interface OverlapParts extends RetryParts {
   /** False if the member doesn't answer status requests either, so waiting for it is useless. */
   readonly isAnswering: (address: string) => boolean;
   /** True if no other try can succeed after this error. */
@@ -27,10 +25,11 @@ type Ask<T> = (address: string, limits: CallLimits) => Promise<T>;
 
 /** Like `withRetries`, but a late try can still win. @throws ProglogError; the signal's reason. */
 export async function withOverlappingTries<T>(
-  { clock, route, isAnswering, isFinal }: OverlapParts,
+  { isAnswering, isFinal, ...retries }: OverlapParts,
   limits: Deadline,
   ask: Ask<T>,
 ): Promise<T> {
+  const { clock } = retries;
   const read = linkedAbort(limits.signal);
   /** The answers that late tries still wait for, by member. */
   const late = new Map<string, Promise<T>>();
@@ -54,7 +53,7 @@ export async function withOverlappingTries<T>(
       const failure = (): Error => (error.code === "unavailable" ? (lateFailure ?? error) : error);
       timer = withDeadlineExtension({ clock, isOnItsWay }, limits, () => reject(failure()));
     };
-    withRetries({ clock, route, rules: readRules }, { ...limits, signal: read.signal }, (to, one) =>
+    withRetries(retries, { ...limits, signal: read.signal }, (to, one) =>
       tryUntilLate({ clock, ask, keep }, to, one),
     )
       .then(resolve, waitForLate)

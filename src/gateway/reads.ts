@@ -52,23 +52,23 @@ export class GatewayReads extends LogReads {
   }
 
   override async ask<T>(limits: Deadline, ask: Ask<T>, first?: string): Promise<T> {
-    const { members, channels, clock } = this.#parts;
+    const { members, channels } = this.#parts;
     const isFinal = (error: ProglogError): boolean => this.isFinal(error);
-    const parts = { clock, route: this.route(first), isAnswering: members.isAnswering, isFinal };
+    const parts = { ...this.retryParts(first), isAnswering: members.isAnswering, isFinal };
+    // It gives up where a client would pause.
+    const { route } = parts;
+    const pauseMs = route.pauseMs.bind(route);
+    route.pauseMs = (attempt) => (pauseMs(attempt) === 0 ? 0 : Infinity);
     return withOverlappingTries(parts, limits, (to, one) => ask(channels.to(to), one));
-  }
-
-  override pauseMs(): number {
-    return Infinity;
   }
 
   /** Makes a reader that ends once all members have failed, or with `follow`, after some time. */
   reader(range: Range): RangeReader<RecordBatch> {
-    const { clock, requestTimeoutMs, isReported = false } = this.#parts;
+    const { members, requestTimeoutMs, isReported = false } = this.#parts;
     /** Why streams have failed since the last batch, and since when. */
     let trouble: { readonly error: ProglogError; readonly sinceMs: number } | undefined;
     const onFailure: RelayRules["onFailure"] = (error, { openedMs, isFirst, hasUntried }) => {
-      const nowMs = clock.now();
+      const nowMs = members.clock.now();
       const hasWorked = isFirst || nowMs - openedMs > requestTimeoutMs;
       if (hasWorked || trouble === undefined) trouble = { sinceMs: nowMs, error };
       // `cannot-confirm` explains more than the later error of a node that doesn't answer.

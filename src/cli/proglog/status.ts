@@ -5,7 +5,7 @@
  */
 import type { Argv } from "yargs";
 
-import type { ClusterStatus, Explanation } from "../../client/grpc/cluster-admin.js";
+import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
 import type { BucketStatus, MemberStatus, NamedMember } from "../../common/api/cluster-status.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { memberLabel } from "../../common/api/member-label.js";

@@ -9,7 +9,7 @@
  * Invariants: only a vote changes the id. After a clear vote, nothing is asked until another id
  * shows up. A timer runs between votes only while the client waits to leave a replaced cluster.
  */
-import { linkedAbort, unlessAborted } from "../../common/abort.js";
+import { linkedAbort, withTimeout } from "../../common/abort.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
@@ -204,20 +204,14 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
   async confirm({ signal, deadlineMs = Infinity }: Partial<Deadline>, server = ""): Promise<void> {
     const { clock } = this.#parts;
     signal?.throwIfAborted();
-    const late = new AbortController();
-    const either = linkedAbort(signal, late.signal);
-    const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), 3 * this.#voteMs);
-    const timer = clock.setTimer(leftMs, () => {
-      const { open = [] } = this.#inFlight?.vote ?? this.#last ?? {};
-      late.abort(this.#refusal ?? this.#lateError(open));
-    });
+    const timeoutMs = Math.min(Math.max(0, deadlineMs - clock.now()), 3 * this.#voteMs);
+    const timeoutError = (): Error =>
+      this.#refusal ?? this.#lateError((this.#inFlight?.vote ?? this.#last)?.open ?? []);
     const settled = this.settle().then(async () => this.lateAnswerOf(server));
     const vote = this.#isInDoubt ? this.#inFlight?.vote : undefined;
     try {
-      await unlessAborted(settled, either.signal);
+      await withTimeout({ clock, timeoutMs, timeoutError, signal }, async () => settled);
     } finally {
-      timer.cancel();
-      either.end();
       // A vote with answers goes on. Otherwise, calls with short timeouts could never finish one.
       const isUnwanted = vote !== undefined && (vote.wantedCount -= 1) === 0;
       if (isUnwanted && vote.isSilent && vote === this.#inFlight?.vote) this.close();

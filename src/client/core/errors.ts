@@ -17,6 +17,14 @@ export function silent(server: string): ProglogError {
   return new ProglogError("unavailable", detail, { outcome: null });
 }
 
+/** The largest request that any node accepts, however large its records may be. */
+export const requestBytesMax = (16 * 1024 + 64) * 1024;
+
+export function tooLargeError(): ProglogError {
+  const detail = "The append is over 16 MiB, so no node accepts it.";
+  return new ProglogError("record-too-large", detail, { fields: { bytesMax: requestBytesMax } });
+}
+
 export const closedText = "The client is closed.";
 
 /** The error for a call that ended because the client was closed. */
@@ -31,6 +39,11 @@ export function isClosing(error: unknown): boolean {
 
 export function hasCode(error: unknown, code: ErrorCode): error is ProglogError {
   return error instanceof ProglogError && error.code === code;
+}
+
+/** A write that the connection leaves without an answer has an unknown outcome, with a cause. */
+export function isUnanswered({ code, cause }: ProglogError): boolean {
+  return code === "unavailable" || (code === "outcome-unknown" && cause !== undefined);
 }
 
 /** Where the log starts, if the error is `offset-trimmed`; otherwise 0. */

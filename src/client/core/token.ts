@@ -7,11 +7,11 @@
  *
  * Invariant: however many calls are refused with one token, the function is asked only once.
  */
-import { unlessAborted } from "../../common/abort.js";
+import { unlessAborted, withTimeout } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { ProglogErrorOptions } from "../../common/errors.js";
-import { hasCode } from "./errors.js";
+import { closedError, hasCode } from "./errors.js";
 
 const form = "1 to 8192 ASCII characters without spaces";
 /** The timeout of the token function. After it, the next try calls the function again. */
@@ -143,7 +143,7 @@ export class TokenSource {
 
   /** Stops waiting for the function, so that no timer keeps the process alive. */
   close(): void {
-    this.#closed.abort();
+    this.#closed.abort(closedError(null));
   }
 
   /** True if a refusal can't be blamed on the token's age. */
@@ -175,21 +175,14 @@ export class TokenSource {
 
   async #fetch(): Promise<string> {
     const ask = this.#ask;
-    const late = new AbortController();
-    const timer = this.#clock.setTimer(askMsMax, () => late.abort());
-    const answer = unlessAborted(
-      Promise.resolve().then(async () => ask()),
-      late.signal,
+    const limit = { clock: this.#clock, timeoutMs: askMsMax, timeoutError: () => lateToken() };
+    const token = await withTimeout({ ...limit, signal: this.#closed.signal }, async () =>
+      Promise.resolve()
+        .then(async () => ask())
+        .catch((cause: unknown) => {
+          throw new ProglogError("unavailable", "The token function failed.", { cause });
+        }),
     );
-    const token = await unlessAborted(answer, this.#closed.signal)
-      .catch((cause: unknown) => {
-        throw late.signal.aborted
-          ? lateToken()
-          : new ProglogError("unavailable", "The token function failed.", {
-              cause,
-            });
-      })
-      .finally(() => timer.cancel());
     if (isToken(token)) return token;
     const detail = `The token function must return ${form}.`;
     throw new ProglogError("unauthenticated", detail);

@@ -1,45 +1,29 @@
 /**
- * Appends to one log and reads it over HTTP. `HttpClient` itself is the default log, and makes the
- * named logs.
- *
- * All logs of a client share its servers. Each log has its own queues of appends, so a slow append
- * to one log doesn't delay the others.
+ * Connects one log of an HTTP client to its requests. core/log.ts has the methods that programs
+ * call.
  */
-import type { TrackerRole } from "../core/appends/call-tracker.js";
-import type { ReadyOptions } from "../core/appends/workload.js";
+import type { Workload } from "../core/appends/workload.js";
 import { RangeReader } from "../core/consumers/range-reader.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
-import { invalid } from "../core/errors.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
-import { LogBase } from "../core/log-base.js";
 import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { appendOptionNames, isResend } from "../core/options/append-options.js";
-import type { AfterStep } from "../core/options/append-options.js";
-import { refuseUnknownOptions } from "../core/options/known-options.js";
-import { inputOf } from "../core/options/record-input.js";
+import { Log } from "../core/log.js";
+import type { LogWire } from "../core/log.js";
 import type { RecordInput } from "../core/options/record-input.js";
-import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
-import { heldJobOf } from "../core/queues/job.js";
+import type { SharedBuffer } from "../core/shared-buffer.js";
 import type { TypedView } from "../core/typed/typed-log.js";
-import { HttpAppends } from "./appends.js";
-import type {
-  HttpAppendsParts,
-  HttpBatchOptions,
-  HttpBatchReceipt,
-  HttpProduceOptions,
-  HttpReceipt,
-  HttpValue,
-} from "./appends.js";
-import type { KeyReadLimit } from "./keys/read-limit.js";
-import type { HttpKeyReads } from "./keys/reads.js";
+import { producerOf } from "./appends.js";
+import type * as appends from "./appends.js";
+import { logPath } from "./bindings.js";
+import { readKey } from "./keys/reads.js";
 import { HttpReads } from "./reads.js";
 import { detached, HttpCursorRecord } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 import type { FetchTransport } from "./transport.js";
 
-type HttpStreamTerms = Omit<HttpProduceOptions, "key" | "expectedOffset">;
-type HttpStreamValue = HttpValue | RecordInput;
+type HttpStreamTerms = Omit<appends.HttpProduceOptions, "key" | "expectedOffset">;
+type HttpStreamValue = appends.HttpValue | RecordInput;
 
 /** Reads and appends the records of one key. `log.stream(key)` returns one. */
 export type HttpRecordStream = KeyStream<HttpConsumedRecord, HttpStreamValue, HttpStreamTerms>;
@@ -49,56 +33,34 @@ export interface HttpKinds {
   readonly item: HttpConsumedRecord;
   readonly cursorItem: HttpCursorRecord;
   readonly streamTerms: HttpStreamTerms;
-  readonly produceOptions: HttpProduceOptions;
-  readonly batchOptions: HttpBatchOptions;
-  readonly receipt: HttpReceipt;
-  readonly batchReceipt: HttpBatchReceipt;
+  readonly produceOptions: appends.HttpProduceOptions;
+  readonly batchOptions: appends.HttpBatchOptions;
+  readonly receipt: appends.HttpReceipt;
+  readonly batchReceipt: appends.HttpBatchReceipt;
 }
 
 /** A log with typed values. `client.log(name, { schema })` returns one. */
 export type HttpTypedLog<Input, Output = Input> = TypedView<Input, Output, HttpKinds>;
 
-export interface HttpLogParts extends Omit<HttpAppendsParts, "log"> {
+interface HttpLogParts {
   readonly transport: FetchTransport;
-  readonly keyReads: HttpKeyReads;
-  readonly keyReadLimit: KeyReadLimit;
-  /** The client's appends that haven't ended, each with its log. */
-  readonly pending: Map<Promise<unknown>, LogLookup>;
+  readonly buffer: SharedBuffer;
+  /** Counts the client's unsettled appends, for `ready()`. */
+  readonly workload: Workload;
 }
 
-/**
- * Maximum number of appends with a `w` or `ifUnchanged` in flight at once. A browser has only six
- * connections to a server.
- */
-const apartMax = 3;
-const produceNames = ["key", "headers", ...appendOptionNames];
-
 /** Appends to one log and reads it. `client.log(name)` returns one. */
-export class HttpLog extends LogBase<
-  HttpConsumedRecord,
-  HttpCursorRecord,
-  HttpStreamValue,
-  HttpStreamTerms
-> {
-  readonly #log: LogLookup;
-  readonly #pending: HttpLogParts["pending"];
-  readonly #appends: HttpAppends;
-  /** The queues for appends with a `w` or `ifUnchanged`. */
-  readonly #apart: IdleProducers<HttpAppends>;
-  /**
-   * The queues for updates with `after`. In the other queues, they could wait behind later calls
-   * that wait for them.
-   */
-  readonly #updates: IdleProducers<HttpAppends>;
+export class HttpLog extends Log<HttpKinds> {}
 
-  constructor(log: LogLookup, parts: HttpLogParts) {
-    const own = { ...parts, log };
-    const reads = new HttpReads(own);
-    super(log, {
+/** @throws ProglogError `invalid-request` for a name that can't be part of a path. */
+export function wireOf(log: LogLookup, parts: HttpLogParts): LogWire<HttpKinds> {
+  logPath(log.name);
+  const reads = new HttpReads(parts.transport, log);
+  return {
+    records: {
       reader: readerName(),
-      read: async (...asked) => reads.read(...asked),
-      admitKeyRead: async (limits) => parts.keyReadLimit.admit(log, limits),
-      readKey: async (request, limits) => parts.keyReads.read(log, request, limits),
+      read: (...asked) => reads.read(...asked),
+      readKey: (...asked) => readKey(reads, ...asked),
       offsetOf: async (...asked) => (await reads.placeOf(...asked)).start,
       records: (range, loop) => groupsOf(reads, range, loop),
       rowOf: (record) => {
@@ -109,104 +71,12 @@ export class HttpLog extends LogBase<
       // The bindings have already read it.
       itemOf: (record) => record,
       loopOf: (after) => HttpCursorRecord.loopOf(after),
-      inputOf,
-      append: async (records, { headers, ...terms }, move) => {
-        const withHeaders = (): RecordInput[] => {
-          refuseUnknownOptions(terms, appendOptionNames);
-          return records.map((record) => ({ headers, ...record }));
-        };
-        return this.#append(withHeaders, terms, move);
-      },
-    });
-    const makeQueue = (role: TrackerRole): HttpAppends => new HttpAppends(own, role);
-    this.#log = log;
-    this.#pending = parts.pending;
-    this.#appends = makeQueue("ordered");
-    this.#apart = new IdleProducers(() => makeQueue("apart"), apartMax);
-    this.#updates = new IdleProducers(() => makeQueue("update"), apartMax);
-  }
-
-  /**
-   * Appends a record exactly once. Resolves when it is durable on a majority of the voters.
-   *
-   * Records are appended in the order of the calls. Calls with `ifUnchanged`, a job in `after`, or
-   * a `w` other than `majority` are sent separately, so that they don't delay other calls. But a
-   * call with `after` waits for the earlier ordered calls, and fails if one can't be delivered.
-   *
-   * @throws ProglogError whose `outcome` says what happened to the record.
-   */
-  async produce(value: HttpValue, options: HttpProduceOptions = {}): Promise<HttpReceipt> {
-    const records = (): RecordInput[] => {
-      refuseUnknownOptions(options, produceNames);
-      return [{ value, key: options.key, headers: options.headers }];
-    };
-    return this.#append(records, options);
-  }
-
-  /**
-   * Appends either all of the records, with consecutive offsets, or none. Batches are appended in
-   * the order of the calls, with the same exceptions as for `produce`.
-   *
-   * @throws ProglogError whose `outcome` says what happened to the records.
-   */
-  async produceBatch(
-    records: readonly (RecordInput | HttpValue)[],
-    options: HttpBatchOptions = {},
-  ): Promise<HttpBatchReceipt> {
-    let count = 0;
-    const inputs = (): RecordInput[] => {
-      refuseUnknownOptions(options, appendOptionNames);
-      const isList: boolean = Array.isArray(records);
-      if (!isList) throw invalid("A batch must be an array of records.");
-      count = records.length;
-      return records.map(inputOf);
-    };
-    return { duplicate: false, ...(await this.#append(inputs, options)), count };
-  }
-
-  /**
-   * Resolves when the client can accept another append to this log. If you don't await your
-   * appends, await `ready()` before each one to apply back-pressure.
-   */
-  async ready(options: ReadyOptions = {}): Promise<void> {
-    await this.#log.readiness.wait(this.#log.calls, options);
-  }
-
-  /** Resolves when every append so far has succeeded or failed. Doesn't reject if one fails. */
-  async flush(): Promise<void> {
-    const own = [...this.#pending].filter(([, log]) => log === this.#log);
-    const atomics = this.#log.calls.atomicEnds(this.#log.name);
-    await Promise.allSettled([...own.map(async ([call]) => call), ...atomics]);
-  }
-
-  /**
-   * @param records If it throws, the call counts as a failed append for the cursor of `after`.
-   * @param taken The move, if the call has already taken its turn in the consumer of `after`.
-   */
-  async #append(
-    records: () => readonly RecordInput[],
-    options: HttpBatchOptions,
-    taken?: Promise<AfterStep>,
-  ): Promise<HttpReceipt> {
-    const { after, ifUnchanged } = Object(options) as HttpBatchOptions;
-    const isApart = waitsForCopies(options) || (ifUnchanged ?? heldJobOf(after)) !== undefined;
-    const hasWaited = taken !== undefined || isResend in (Object(options) as object);
-    const pool = hasWaited ? this.#updates : isApart ? this.#apart : undefined;
-    const add = async (move?: Promise<AfterStep>): Promise<HttpReceipt> =>
-      pool === undefined
-        ? this.#appends.add(records(), options, move)
-        : pool.run(async (appends) => appends.add(records(), options, move));
-    const call =
-      after === undefined || taken !== undefined
-        ? add(taken)
-        : HttpCursorRecord.loopOf(after).append(after.offset + 1, this.#log.calls, add);
-    this.#pending.set(call, this.#log);
-    try {
-      return await this.#log.watch(call, Object(options) as HttpBatchOptions);
-    } finally {
-      this.#pending.delete(call);
-    }
-  }
+    },
+    makeProducer: (tracker) => producerOf({ ...parts, log }, tracker),
+    // A browser has only six connections to a server.
+    poolSizes: { copies: 0, conditional: 3, updates: 3 },
+    workloadOf: () => parts.workload,
+  };
 }
 
 async function* groupsOf(

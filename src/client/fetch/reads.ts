@@ -19,30 +19,32 @@ import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import type { Consistency, From } from "../core/options/read-options.js";
 import type { Deadline } from "../core/retries.js";
+import { kindOf } from "../core/servers/request-limit.js";
+import { askAny } from "../core/servers/route.js";
+import type { Servers } from "../core/servers/servers.js";
 import { dataPath } from "./bindings.js";
 import { asError } from "./errors.js";
 import { fingerprintOf, lineFormat } from "./lines.js";
 import type { LineBatch } from "./lines.js";
 import { pageStartOf, parseRecord } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
-import { kindOf } from "./request-limit.js";
-import { toJson } from "./servers.js";
 import { HttpStream } from "./stream.js";
-import type { FetchParts, FetchTransport } from "./transport.js";
-
-export interface HttpReadsParts extends FetchParts {
-  readonly transport: FetchTransport;
-  readonly log: LogLookup;
-}
+import { toJson } from "./transport.js";
+import type { FetchTransport } from "./transport.js";
 
 export class HttpReads implements ReadSource<LineBatch> {
-  readonly parts: HttpReadsParts;
+  readonly parts: { servers: Servers; transport: FetchTransport; log: LogLookup };
   readonly format = lineFormat;
-  readonly isPinged = false;
   readonly losesBuffered = true;
 
-  constructor(parts: HttpReadsParts) {
-    this.parts = parts;
+  constructor(transport: FetchTransport, log: LogLookup) {
+    this.parts = { servers: transport.servers, transport, log };
+  }
+
+  /** Reads a path at any server. @param take If it throws, another server is asked. */
+  get<T>(path: string, limits: Deadline, take: (from: Response) => Promise<T>): Promise<T> {
+    const { servers, transport } = this.parts;
+    return askAny(servers, limits, (server, one) => transport.get(server, path, one, take));
   }
 
   #path(query: Readonly<Record<string, string | number | boolean | undefined>>): string {
@@ -54,7 +56,7 @@ export class HttpReads implements ReadSource<LineBatch> {
   /** Reads a record. @throws ProglogError; the signal's reason. */
   read(offset: number, consistency: Consistency, limits: Deadline): Promise<HttpConsumedRecord> {
     const path = dataPath(this.parts.log, `offset=${offset}&consistency=${consistency}`);
-    return this.parts.transport.get(path, limits, async (answer) =>
+    return this.get(path, limits, async (answer) =>
       parseRecord(await answer.text()),
     );
   }
@@ -68,7 +70,7 @@ export class HttpReads implements ReadSource<LineBatch> {
     if (typeof from === "number" && from >= 0) return { start: from, end: Infinity, logStart: 0 };
     const start = from instanceof Date ? `timestamp:${from.toISOString()}` : from;
     const path = this.#path({ from: start, limit: 1, consistency });
-    return this.parts.transport.get(path, limits, async (answer) =>
+    return this.get(path, limits, async (answer) =>
       pageStartOf(await toJson(answer)),
     );
   }
@@ -86,30 +88,31 @@ export class HttpReads implements ReadSource<LineBatch> {
    * Counts a stream without `follow` among the client's open requests, but only until its first
    * data. From then on, the program decides how long it stays open.
    */
-  async prepare({ signal, follow }: Range): Promise<OpenStream<LineBatch>> {
-    const { servers, log, clock } = this.parts;
-    const kind = kindOf("GET", dataPath(log, ""));
-    if (!follow) await servers.requests.take(kind, { signal, deadlineMs: Infinity, outcome: null });
-    const onStarted = follow ? undefined : () => servers.requests.give(kind);
+  async prepare({ signal, follow, match }: Range): Promise<OpenStream<LineBatch>> {
+    const { transport, log } = this.parts;
+    const places = transport.requests.limit;
+    const kind = kindOf("GET", this.#path({ ...match }));
+    if (!follow) await places.take(kind, { signal, deadlineMs: Infinity, outcome: null });
+    const onStarted = follow ? undefined : () => places.give(kind);
     return (server, offset, range) => {
-      const { consistency, purgeCount, match, limit } = range;
+      const { consistency, purgeCount, limit } = range;
       const from = offset === 0 && findsOwnStart(range) ? "earliest" : offset;
-      const path = this.#path({ from, follow, consistency, purgeCount, ...match });
+      const path = this.#path({ from, follow, consistency, purgeCount, ...range.match });
       const openMs = limit.timeoutMs ?? log.calls.parts.readTimeoutMs;
       const isByKey = match !== undefined;
-      return new HttpStream({ server, servers, clock, path, isByKey, openMs, signal, onStarted });
+      return new HttpStream({ server, transport, path, isByKey, openMs, signal, onStarted });
     };
   }
 
   async fingerprintAt(server: string, offset: number, limits: AskLimits): Promise<Fingerprint> {
     const path = this.#path({ offset, consistency: "linearizable" });
-    return this.parts.servers
+    return this.parts.transport
       .ask(server, { path, ...limits }, async (answer) => fingerprintOf(await answer.text()))
       .catch((thrown: unknown) => hiddenFingerprintIn(asError(thrown, null)));
   }
 
   async holds(server: string, offset: number, range: Range): Promise<boolean | undefined> {
-    const { servers } = this.parts;
+    const { transport } = this.parts;
     const { match, signal } = range;
     const query = match === undefined ? { offset } : { from: offset, limit: 1, ...match };
     const asked = {
@@ -119,11 +122,11 @@ export class HttpReads implements ReadSource<LineBatch> {
     };
     try {
       if (match !== undefined) {
-        const page = Object(await servers.ask(server, asked, toJson)) as { messages?: unknown[] };
+        const page = Object(await transport.ask(server, asked, toJson)) as { messages?: unknown[] };
         return (page.messages ?? []).length > 0;
       }
       // The status is enough. The stream will deliver the record itself.
-      await servers.ask(server, asked, async () => Promise.resolve()).catch(hiddenFingerprintIn);
+      await transport.ask(server, asked, async () => Promise.resolve()).catch(hiddenFingerprintIn);
       return true;
     } catch (error) {
       signal.throwIfAborted();

@@ -258,7 +258,7 @@ export class HttpCursorRecord implements HttpConsumedRecord {
    * @throws ProglogError `cursor-taken` if another consumer has claimed the cursor; the last error
    *   if no attempt succeeds in time.
    */
-  async commit(): Promise<void> {
-    await this.#loop.commit(this.offset + 1);
+  commit(): Promise<void> {
+    return this.#loop.commit(this.offset + 1);
   }
 }

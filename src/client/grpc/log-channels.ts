@@ -19,7 +19,7 @@ export function channelsOfLog(channels: RecordChannels, log: () => WhichLog): Re
         address,
         produceBatch: () => node.produceBatch(),
         consumeBatches: (request) => node.consumeBatches({ ...request, ...log() }),
-        read: async (request, limits) => node.read({ ...request, ...log() }, limits),
+        read: (request, limits) => node.read({ ...request, ...log() }, limits),
       };
     },
   };

@@ -3,16 +3,15 @@
  *
  * Invariant: everything in a client that can grow or wait is limited by an option.
  */
-import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatValue } from "../../common/format-value.js";
-import type { Random } from "../../common/random.js";
 import { systemClock, systemRandom } from "../../common/system.js";
 import { isAddress } from "../../wire/addresses.js";
 import { traceSourceOf } from "../core/active-trace.js";
 import { rememberedAppends } from "../core/appends/batches.js";
-import type { TraceOption, TraceSource } from "../core/active-trace.js";
-import { checkPorts, refuseUnknownOptions } from "../core/options/known-options.js";
+import type { TraceSource } from "../core/active-trace.js";
+import { checkPorts, checkRanges, refuseUnknownOptions } from "../core/options/known-options.js";
+import type { CommonOptions } from "../core/options/known-options.js";
 import { secretNames } from "./secrets.js";
 import type { SecretOptions } from "./secrets.js";
 
@@ -50,7 +49,7 @@ export interface ProducerLimits {
 }
 
 /** Options of a `Client`. Only `servers` is required. */
-export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions {
+export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions, CommonOptions {
   /**
    * gRPC addresses of some nodes, `host:port` (port 8400 by default). The client finds the other
    * nodes by itself, and never forgets these addresses.
@@ -73,21 +72,6 @@ export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions {
    * 100.
    */
   readonly refreshMs?: number;
-  /**
-   * The trace that the calls belong to, as a `traceparent` of W3C Trace Context, or a function that
-   * returns the `traceparent` of the current call. Default: the active trace, if the program uses
-   * OpenTelemetry.
-   */
-  readonly traceparent?: TraceOption | undefined;
-  /**
-   * Called with a warning about a likely mistake, such as a consumer that reads only the first
-   * partition of a Kafka topic. Default: `console.warn`.
-   */
-  readonly onWarning?: ((message: string) => void) | undefined;
-  /** Replaces the system's clock, for tests and simulators. */
-  readonly clock?: Clock;
-  /** Replaces the system's random numbers, for tests and simulators. */
-  readonly random?: Random;
 }
 
 export interface ResolvedOptions
@@ -131,17 +115,8 @@ function given(options: object): object {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
 
-function checkRanges(options: object): void {
-  for (const [name, [least, largest]] of Object.entries(ranges)) {
-    const value: unknown = Reflect.get(options, name);
-    if (value === undefined) continue;
-    if (Number.isSafeInteger(value) && Number(value) >= least && Number(value) <= largest) continue;
-    const range = `an integer from ${String(least)} to ${String(largest)}`;
-    throw new ProglogError(
-      "invalid-request",
-      `Option ${name} must be ${range}, not ${formatValue(value)}.`,
-    );
-  }
+function checkLimits(options: object): void {
+  checkRanges(options, ranges);
   const whenFull: unknown = Reflect.get(options, "whenFull");
   if (whenFull === undefined || whenFull === "wait" || whenFull === "reject") return;
   throw new ProglogError("invalid-request", 'Option whenFull must be "wait" or "reject".');
@@ -178,7 +153,7 @@ export function resolveClientOptions(options: ClientOptions): ResolvedOptions {
   };
   checkServers(resolved.servers);
   checkPorts(resolved);
-  checkRanges(resolved);
+  checkLimits(resolved);
   return { ...resolved, servers: [...new Set(resolved.servers)] };
 }
 
@@ -203,6 +178,6 @@ export function resolveProducerLimits(options: ResolvedOptions, own: OwnLimits):
   refuseUnknownOptions(own, limitNames);
   const { linger: lingerMs, batch: batchRecordsMax, ...limits } = own;
   const resolved = { ...options, ...given({ lingerMs, batchRecordsMax }), ...given(limits) };
-  checkRanges(resolved);
+  checkLimits(resolved);
   return resolved;
 }

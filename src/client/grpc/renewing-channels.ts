@@ -46,26 +46,22 @@ export class RenewingChannels extends Channels {
   async #call<T>(limits: CallLimits, ask: (limits: CallLimits) => Promise<T>): Promise<T> {
     const clock = this.#clock;
     const untilMs = clock.now() + limits.timeoutMs;
-    const late = new AbortController();
-    const timer = clock.setTimer(limits.timeoutMs, () => late.abort(lateToken()));
-    const waiting = linkedAbort(limits.signal, late.signal);
     const send = async (): Promise<T | ProglogError> =>
       ask({ ...limits, timeoutMs: Math.max(1, untilMs - clock.now()) }).catch((error: unknown) => {
         if (isRefusal(error) && error.outcome !== "unknown") return error;
         throw error;
       });
-    try {
-      const answer = await this.tokens.call(
-        send,
-        (one) => (isRefusal(one) ? one.code : undefined),
-        waiting.signal,
-      );
-      if (answer instanceof ProglogError) throw answer;
-      return answer;
-    } finally {
-      timer.cancel();
-      waiting.end();
-    }
+    const late = new AbortController();
+    const timer = clock.setTimer(limits.timeoutMs, () => late.abort(lateToken()));
+    const waiting = linkedAbort(limits.signal, late.signal);
+    const answer = await this.tokens
+      .call(send, (one) => (isRefusal(one) ? one.code : undefined), waiting.signal)
+      .finally(() => {
+        timer.cancel();
+        waiting.end();
+      });
+    if (answer instanceof ProglogError) throw answer;
+    return answer;
   }
 
   /** Replaces the stream's error, if a new token may help. */

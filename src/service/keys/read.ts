@@ -1,6 +1,9 @@
 /**
  * Implements `readKey`, which returns the first records of a key's stream in one small response.
  *
+ * It never waits for the bucket. It says that its response isn't complete, and the client continues
+ * with a stream, which shows its progress.
+ *
  * Invariant: a response is marked as complete only if that stream has reached its confirmed end.
  */
 import { lastMax } from "../../common/api/keys/keys.js";
@@ -15,6 +18,7 @@ import { batchesOf } from "../records/tails.js";
 const bytesMax = 16 * 1024;
 /** Limits the batches per call, because each may need a disk read, and they share one timeout. */
 const batchesMax = 64;
+const isCold = new Error("The read needs the bucket.");
 
 /** @throws the errors of `LogService.stream`; the signal's reason. */
 export async function readKey(
@@ -39,19 +43,27 @@ export async function readKey(
   const range = { from: { kind: "earliest" }, follow: false, match, signal, span } as const;
   // A second confirmation would cost another round trip.
   const consistency = log.findKey ? "local" : "linearizable";
-  const open = (beforeCold?: ReadOptions["beforeCold"]) =>
-    log.stream({ consistency, beforeCold, ...range });
+  const beforeCold: ReadOptions["beforeCold"] = async (late) => {
+    // With `late`, a gateway only guesses.
+    if (late === undefined) throw isCold;
+  };
+  const open = () => log.stream({ consistency, beforeCold, ...range });
   const metered = signal && readers?.stream({ log, signal, cut: () => undefined }, range, open);
   const batches: RecordBatch[] = [];
   let bytes = 0;
-  for await (const delivery of metered ?? open()) {
-    for (const batch of batchesOf(delivery)) {
-      if (batch.records.length === 0) continue;
-      bytes += batch.records.length;
-      if (bytes > bytesMax || batches.length === batchesMax) return { batches, isWhole: false };
-      // Copy the records, because a view would keep the whole read buffer in memory.
-      batches.push({ ...batch, records: Buffer.from(batch.records) });
+  try {
+    for await (const delivery of metered ?? open()) {
+      for (const batch of batchesOf(delivery)) {
+        if (batch.records.length === 0) continue;
+        bytes += batch.records.length;
+        if (bytes > bytesMax || batches.length === batchesMax) return { batches, isWhole: false };
+        // Copy the records, because a view would keep the whole read buffer in memory.
+        batches.push({ ...batch, records: Buffer.from(batch.records) });
+      }
     }
+  } catch (error) {
+    if (error === isCold) return { batches, isWhole: false };
+    throw error;
   }
   // An aborted stream ends early, without an error.
   signal?.throwIfAborted();

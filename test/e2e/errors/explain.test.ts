@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import type { Explanation } from "../../../src/client/grpc/cluster-admin.js";
+import type { Explanation } from "../../../src/common/api/cluster-status.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask } from "../../support/cluster/http-client.js";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { TopicCalls } from "../../../src/client/core/kafka/topics.js";
+import { TopicCalls } from "../../../src/cli/proglog/kafka/topic-calls.js";
 import { HttpClient } from "../../../src/client/http.js";
 import type { GroupDescription } from "../../../src/common/api/kafka/topics.js";
 import { GatewayProcess } from "../../support/cluster/gateway-process.js";

@@ -15,7 +15,7 @@ import { Output } from "../../../src/cli/proglog/output.js";
 import { linesOf } from "../../../src/cli/proglog/records/lines.js";
 import { explanationLines } from "../../../src/cli/proglog/status.js";
 import { tableLines } from "../../../src/cli/proglog/table.js";
-import type { Explanation, MemberStatus } from "../../../src/client/grpc/cluster-admin.js";
+import type { Explanation, MemberStatus } from "../../../src/common/api/cluster-status.js";
 import { systemClock } from "../../../src/common/system.js";
 import { ManualClock } from "../client/manual-clock.js";
 

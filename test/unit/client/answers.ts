@@ -1,6 +1,8 @@
 /** Fake answers to the API's operations, which replace a node or a whole transport in tests. */
 import { Calls } from "../../../src/client/core/calls.js";
 import type { CallsParts } from "../../../src/client/core/calls.js";
+import { Servers } from "../../../src/client/core/servers/servers.js";
+import type { ServersParts } from "../../../src/client/core/servers/servers.js";
 import type { NodeCalls, RecordCalls } from "../../../src/client/grpc/node-calls.js";
 import type { Call, In, Limits, Name, Out } from "../../../src/common/api/operations.js";
 import type { Clock } from "../../../src/common/clock.js";
@@ -23,15 +25,23 @@ export function nodeOf(answers: NodeAnswers): NodeCalls {
   return { ...answers, call: callOf(answers) } as unknown as NodeCalls;
 }
 
+/** Servers that belong to no cluster, and whose probes get these answers. */
+export function serversOf(clock: Clock, more: Partial<ServersParts> = {}): Servers {
+  const none = async () => Promise.resolve(undefined);
+  const parts = { seeds: ["a"], clock, random: randomFrom(1), ask: none, probe: none };
+  return new Servers({ ...parts, isPinged: true, ...more });
+}
+
 /** The calls of a client that makes a single try of each. */
 export function callsOf(clock: Clock, answers: Answers, more: Partial<CallsParts> = {}): Calls {
   const call = callOf(answers);
   return new Calls({
     ...{ clock, random: randomFrom(1), readTimeoutMs: 1000, deliveryTimeoutMs: 5000 },
+    // An endless pause ends a call.
+    servers: serversOf(clock, { isPinged: false, random: { ...randomFrom(1), next: () => Infinity } }),
     transport: {
-      route: () => ({ next: () => "a", note: () => undefined, pauseMs: () => Infinity }),
       call: async (_, ...asked) => call(...asked),
-      idOf: async () => Promise.resolve(1),
+      findLog: async () => Promise.resolve({ id: 1, partitions: 1 }),
     },
     ...more,
   });

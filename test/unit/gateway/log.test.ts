@@ -1,7 +1,7 @@
 /** A gateway's log, and what the gateway knows about the members, which do as the test says. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { ReadLatencies } from "../../../src/client/core/read-latencies.js";
+import { ServerHealth } from "../../../src/client/core/servers/health.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { holeOf } from "../../../src/common/holes.js";
 import { encodeRecords, recordBytes } from "../../../src/common/record.js";
@@ -147,7 +147,7 @@ test("an append fails with no-quorum if there is neither a leader nor a quorum",
 
 test("spreads reads over all members that answer", async () => {
   // On a busy machine, any member can look slow, and would then be avoided.
-  const latencies = vi.spyOn(ReadLatencies.prototype, "note").mockReturnValue();
+  const latencies = vi.spyOn(ServerHealth.prototype, "noteRead").mockReturnValue();
   onTestFinished(() => latencies.mockRestore());
   const { log, world } = await begin(new GatewayWorld(3));
   for (let count = 0; count < 30; count += 1) {

@@ -13,6 +13,7 @@ import { LogReads } from "../../../src/client/grpc/consume/log-reads.js";
 import { RangeReader } from "../../../src/client/core/consumers/range-reader.js";
 import type { CallLimits } from "../../../src/client/grpc/node-calls.js";
 import { resolveClientOptions } from "../../../src/client/grpc/options.js";
+import { GrpcTransport } from "../../../src/client/grpc/transport.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { decodeRecord, encodeRecords } from "../../../src/common/record.js";
 import type { RecordBatch } from "../../../src/common/record.js";
@@ -44,7 +45,8 @@ function batchesOf(
 }
 
 function readsOf(channels: Channels, address: string): LogReads {
-  return LogReads.of(resolveClientOptions({ servers: [address], discovery: false }), channels);
+  const options = resolveClientOptions({ servers: [address], discovery: false });
+  return new LogReads({ servers: new GrpcTransport(options, channels).servers, channels });
 }
 
 interface Range {

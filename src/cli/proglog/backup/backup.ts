@@ -10,7 +10,7 @@
 import { parseInteger } from "../../../agent/options/option-kinds.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { hasCode } from "../../../client/core/errors.js";
-import { backOffBeforeRetry } from "../../../client/core/retry-backoff.js";
+import { backOffBeforeRetry } from "../../../client/core/retries.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { SecretOptions } from "../../../client/grpc/secrets.js";
 import type { Clock } from "../../../common/clock.js";

@@ -2,7 +2,7 @@
  * What the commands for topics and groups share: each makes one call, and prints its answer.
  * Names and settings come from Kafka's clients, so they are written as plain text.
  */
-import type { TopicCalls } from "../../../client/core/kafka/topics.js";
+import type { TopicCalls } from "./topic-calls.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { RunCommand, Session } from "../command.js";
 import { errorLineOf } from "../error-line.js";
@@ -26,7 +26,7 @@ export function printCommand<Answer>(
   return async (session) => {
     const { client, timeoutMs, stopping: signal, output, context } = session;
     // Loading the client's code at the start would slow down the help.
-    const { TopicCalls: Calls } = await import("../../../client/core/kafka/topics.js");
+    const { TopicCalls: Calls } = await import("./topic-calls.js");
     let answer: Answer;
     try {
       answer = await ask(new Calls(client, { timeoutMs, signal }), session);

@@ -3,7 +3,7 @@
  *
  * Ids are unique, but names needn't be. If two members share a name, the name identifies neither.
  */
-import type { MemberStatus } from "../../../client/grpc/cluster-admin.js";
+import type { MemberStatus } from "../../../common/api/cluster-status.js";
 import { ProglogError } from "../../../common/errors.js";
 import { tagsText } from "../../../common/tags.js";
 import { tableLines } from "../table.js";

@@ -22,7 +22,7 @@ export const askMs = 1000;
  */
 const leaderSearches = { firstCount: 2, oneIn: 8 };
 
-type Source = Pick<ReadSource<Batch>, "parts" | "isPinged" | "lag" | "holds">;
+type Source = Pick<ReadSource<Batch>, "parts" | "lag" | "holds">;
 
 export class RecordFinder {
   readonly #source: Source;
@@ -47,7 +47,7 @@ export class RecordFinder {
     next: number,
     signal: AbortSignal,
   ): Promise<string | undefined> {
-    const { parts, isPinged, lag } = this.#source;
+    const { parts, lag } = this.#source;
     const { servers } = parts;
     const nth = (this.#count += 1) - leaderSearches.firstCount;
     const spared = nth > 0 && servers.leader !== address ? servers.leader : undefined;
@@ -56,8 +56,8 @@ export class RecordFinder {
       ...(isLeadersTurn ? [spared] : servers.othersThan(address).filter((one) => one !== spared)),
       ...servers.liveness.turnsAt(address),
     ];
-    if (others.length === 0) servers.lookBehind?.(address);
-    const last = isPinged ? (isLeadersTurn ? undefined : spared) : address;
+    if (others.length === 0) servers.lookBehind(address);
+    const last = servers.isPinged ? (isLeadersTurn ? undefined : spared) : address;
     const holderOf = async (offset: number) => this.#find(others, last, offset, signal);
     const isFiltered = this.#range.match !== undefined && !servers.liveness.isBalanced(address);
     if (lag === undefined || !isFiltered) return holderOf(next);

@@ -20,7 +20,7 @@ import { setRoutineTimer, sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
 import { silent, trimmedTo } from "../errors.js";
-import { overdueMs } from "../liveness-probe.js";
+import { overdueMs } from "../servers/liveness-probe.js";
 import type { Range } from "../log-base.js";
 import { startMaxOf } from "../options/read-options.js";
 import type { Consistency } from "../options/read-options.js";
@@ -136,10 +136,21 @@ export class RangeReader<B extends Batch> {
   }
 
   async #open(): Promise<Visit<B>> {
-    const { servers, clock } = this.#source.parts;
+    const { servers } = this.#source.parts;
+    const { clock, random } = servers;
     const { signal, follow, limit } = this.#range;
     limit.start(this.#next);
-    signal.throwIfAborted();
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        signal.throwIfAborted();
+        await servers.prepare({ signal, deadlineMs: Infinity }, "anyone");
+        break;
+      } catch (error) {
+        if (signal.aborted || this.#relay !== undefined) throw error;
+        limit.failed(ProglogError.from(error));
+        await sleep(clock, backoffMs(random, attempt, backoff), signal);
+      }
+    }
     const open = await this.#source.prepare(this.#range);
     const address = this.#better ?? servers.readTarget(this.#failed);
     this.#better = undefined;
@@ -169,7 +180,8 @@ export class RangeReader<B extends Batch> {
 
   /** Yields the batches of one stream, and cancels it. @returns "more" if another must follow. */
   async *#read(visit: Visit<B>): AsyncGenerator<B, "end" | "more", undefined> {
-    const { format, parts } = this.#source;
+    const { format } = this.#source;
+    const { servers } = this.#source.parts;
     const { follow, match } = this.#range;
     try {
       for (let batch; (batch = await this.#take(visit)) !== undefined;) {
@@ -184,15 +196,15 @@ export class RangeReader<B extends Batch> {
         if (batch.offset >= this.#next) yield this.#accept(batch, visit);
         else if (end > this.#next) yield this.#accept(format.from(batch, this.#next), visit);
         else if (match !== undefined) this.#noteLife(visit);
-        const isSettled = follow && parts.clock.now() - visit.openedMs >= standbyStayMs;
-        if (isSettled && parts.servers.shouldLeave?.(visit.address) === true) return "more";
+        const isSettled = follow && servers.clock.now() - visit.openedMs >= standbyStayMs;
+        if (isSettled && servers.shouldLeave(visit.address)) return "more";
       }
       if (follow) throw failure("unavailable", "The node ended the stream.");
       return (await this.#isAtEnd(visit)) ? "end" : "more";
     } finally {
       visit.stream.cancel();
       if (!follow && visit.longestWaitMs > 0)
-        parts.servers.latencies.note(visit.address, visit.longestWaitMs);
+        servers.health.of(visit.address).noteRead(visit.longestWaitMs, servers.clock.now());
     }
   }
 
@@ -218,7 +230,7 @@ export class RangeReader<B extends Batch> {
   #noteLife({ address }: Visit<B>): void {
     if (this.#setbacks.failures > 0) this.#setbacks = { failures: 0, faults: 0, silences: 0 };
     this.#finder.reset();
-    this.#source.parts.servers.succeeded?.(address);
+    this.#source.parts.servers.succeeded(address);
     this.#range.limit.stop();
   }
 
@@ -260,7 +272,7 @@ export class RangeReader<B extends Batch> {
   async #take(visit: Visit<B>): Promise<B | undefined> {
     const { address, stream } = visit;
     const { signal, limit } = this.#range;
-    const { clock } = this.#source.parts;
+    const { clock } = this.#source.parts.servers;
     const askedMs = clock.now();
     for (let nth = 0; !stream.hasNext; nth += 1) {
       limit.start(this.#next);
@@ -289,7 +301,7 @@ export class RangeReader<B extends Batch> {
 
   /** Without pings, a server that hangs before it confirms the end would never be left. */
   get #takesSilenceForFailure(): boolean {
-    return !this.#range.follow && !this.#source.isPinged;
+    return !this.#range.follow && !this.#source.parts.servers.isPinged;
   }
 
   /**
@@ -318,7 +330,7 @@ export class RangeReader<B extends Batch> {
         signal.removeEventListener("abort", end);
         resolve();
       };
-      const timer = setRoutineTimer(this.#source.parts.clock, waitMs, end);
+      const timer = setRoutineTimer(this.#source.parts.servers.clock, waitMs, end);
       signal.addEventListener("abort", end, { once: true });
       const stop = stream.onNext(end);
     });
@@ -368,7 +380,8 @@ export class RangeReader<B extends Batch> {
 
   /** Prepares for the next stream. @throws an error that another stream can't fix. */
   async #recover({ address, openedMs }: Visit<B>, error: unknown): Promise<void> {
-    const { servers, clock, random } = this.#source.parts;
+    const { servers } = this.#source.parts;
+    const { clock, random } = servers;
     const { signal, limit } = this.#range;
     signal.throwIfAborted();
     if (!(error instanceof ProglogError)) throw error;
@@ -377,7 +390,7 @@ export class RangeReader<B extends Batch> {
     const { isFault, retryAfterMs = 0 } = await this.#source.classify(error, this.#range);
     if (isFault && (this.#setbacks.faults += 1) >= faultsMax) throw error;
     const isFirst = (this.#setbacks.failures += 1) === 1;
-    if (this.#better !== undefined && servers.leave) servers.leave(address, this.#better);
+    if (this.#better !== undefined) servers.leave(address, this.#better, error);
     else servers.failed(address, error);
     this.#failed.push(address);
     const hasUntried = servers.hasUntried(this.#failed);

@@ -2,12 +2,9 @@
  * What the consumer loop (range-reader.ts) needs from a transport: streams of batches, single
  * reads, and a few facts about the protocol. The loop decides when to wait, to ask and to move on.
  */
-import type { Clock } from "../../../common/clock.js";
 import type { ProglogError } from "../../../common/errors.js";
-import type { Random } from "../../../common/random.js";
-import type { LivenessProbe } from "../liveness-probe.js";
 import type { Range } from "../log-base.js";
-import type { ReadLatencies } from "../read-latencies.js";
+import type { Servers } from "../servers/servers.js";
 import type { Fingerprint } from "./bookmark.js";
 import type { LagCheck } from "./lag-check.js";
 
@@ -67,30 +64,10 @@ export interface StreamFailure {
   readonly retryAfterMs?: number | undefined;
 }
 
-/** A client's servers. The optional members belong to only one way of choosing them. */
-export interface ReadServers {
-  readonly latencies: ReadLatencies;
-  readonly liveness: LivenessProbe;
-  readonly leader?: string | undefined;
-  othersThan(address: string): readonly string[];
-  readTarget(failed: readonly string[]): string;
-  hasUntried(failed: readonly string[]): boolean;
-  failed(address: string, error: ProglogError): void;
-  succeeded?(address: string): void;
-  /** Sends later calls to a server that has proved better. */
-  leave?(address: string, better: string): void;
-  /** True if a working stream should move to another server. */
-  shouldLeave?(address: string): boolean;
-  /** Called if a silent address is the only one. */
-  lookBehind?(address: string): void;
-}
-
 /** The reads of one log, which has been looked up. */
 export interface ReadSource<B extends Batch> {
-  readonly parts: { readonly servers: ReadServers; readonly clock: Clock; readonly random: Random };
+  readonly parts: { readonly servers: Servers };
   readonly format: BatchFormat<B>;
-  /** True if a connection pings its server, so that a stream breaks if either of them is dead. */
-  readonly isPinged: boolean;
   /** True if a stream that breaks may lose records that have already arrived. */
   readonly losesBuffered: boolean;
   /** Only if `holds` ignores the filter. */
@@ -98,7 +75,7 @@ export interface ReadSource<B extends Batch> {
   /** Finds where a range starts, and where the log ends. The end is Infinity if not fetched. */
   startOf(range: Range): Promise<{ readonly start: number; readonly end: number }>;
   /** Waits until one stream may be opened. */
-  prepare(range: Range): Promise<OpenStream<B>>;
+  prepare(range: Range): OpenStream<B> | Promise<OpenStream<B>>;
   /** Reads a record. If the server doesn't have it, the leader must confirm that. */
   fingerprintAt(address: string, offset: number, limits: AskLimits): Promise<Fingerprint>;
   /** Asks a server whether it has a record from this offset on; undefined if unknown. */

@@ -202,10 +202,11 @@ export class CursorMoves {
   }
 
   /** Moves the cursor to an offset. Resolves when that is durable. @throws ProglogError */
-  async commit(offset: number): Promise<void> {
+  commit(offset: number): Promise<void> {
     const commit = this.#next ?? this.#newCommit(offset);
     commit.offset = Math.max(commit.offset, offset);
-    await commit.done;
+    // Each caller needs a promise of its own, or nobody would report its unhandled rejection.
+    return commit.done.then();
   }
 
   #newCommit(offset: number): Commit {

@@ -5,7 +5,7 @@
 import { ProglogError } from "../../../common/errors.js";
 import type { LogRecord } from "../../../common/record.js";
 import { ConsumedRecord } from "../../grpc/record.js";
-import type { AfterLoop, AfterStep } from "../options/append-options.js";
+import type { AfterLoop } from "../options/append-options.js";
 import { heldJobOf } from "../queues/job.js";
 import type { RecordsLoop } from "./cursor-loop.js";
 
@@ -37,18 +37,6 @@ export class CursorRecord extends ConsumedRecord {
   }
 
   /**
-   * Returns a stand-in record to pass as `after`, for a call whose cursor move is already known.
-   */
-  static withMove({ offset }: { readonly offset: number }, move: Promise<AfterStep>): CursorRecord {
-    const loop: RecordsLoop = {
-      epoch: 0,
-      commit: async () => Promise.resolve(),
-      append: async (_offset, _calls, produce) => produce(move),
-    };
-    return new CursorRecord({ offset, timestampMs: 0, value: Buffer.alloc(0) }, loop);
-  }
-
-  /**
    * Moves the cursor past this record, which also marks all earlier records as done. Resolves when
    * the move is durable in the cluster.
    *
@@ -62,7 +50,7 @@ export class CursorRecord extends ConsumedRecord {
    * }
    * ```
    */
-  async commit(): Promise<void> {
-    await this.#loop.commit(this.offset + 1);
+  commit(): Promise<void> {
+    return this.#loop.commit(this.offset + 1);
   }
 }

@@ -6,7 +6,7 @@
  * anyway. So a lock expires if its holder takes much longer than expected, and nobody waits past
  * their own deadline.
  */
-import { onAbort } from "../../../common/abort.js";
+import { withTimeout } from "../../../common/abort.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { SmallMap } from "../../../common/small-map.js";
@@ -14,6 +14,8 @@ import { Workload } from "../appends/workload.js";
 
 /** A lock lasts this long, plus twice the time of its holder's last run. */
 export const holdMsMin = 1000;
+
+const waitEnded = new Error("The wait for a lock has ended.");
 
 interface LockOptions {
   readonly signal: AbortSignal;
@@ -67,7 +69,7 @@ export class KeyLock {
    * @returns A function that releases the lock.
    * @throws the signal's reason.
    */
-  async take(key: string, options: LockOptions): Promise<() => void> {
+  take(key: string, options: LockOptions): Promise<() => void> {
     return KeyLock.takeAll([{ keyLock: this, key }], options);
   }
 
@@ -109,30 +111,20 @@ export class KeyLock {
 
   #join(key: string): Waiter {
     const before = this.#last.get(key);
-    let leave = (): void => undefined;
-    const left = new Promise<void>((resolve) => {
-      leave = resolve;
-    });
-    const released = left.then(async () => before);
-    this.#last.set(key, released);
-    void released.then(() => {
+    let release: () => void;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    const end = (): void => {
       if (this.#last.get(key) === released) this.#last.delete(key);
-    });
+      release();
+    };
+    this.#last.set(key, released);
+    const leave = before === undefined ? end : (): void => void before.then(end);
     return { keyLock: this, key, before, leave };
   }
 
   /** Waits until the promise resolves, the signal aborts, or the time is over. */
   async #wait(before: Promise<void>, signal: AbortSignal, waitMs: number): Promise<void> {
-    await new Promise<void>((resolve) => {
-      const end = (): void => {
-        timer.cancel();
-        forget();
-        resolve();
-      };
-      const timer = this.#clock.setTimer(waitMs, end);
-      const forget = onAbort(signal, end);
-      void before.then(end);
-      if (signal.aborted) end();
-    });
+    const limit = { clock: this.#clock, timeoutMs: waitMs, timeoutError: () => waitEnded, signal };
+    await withTimeout(limit, async () => before).catch(() => undefined);
   }
 }

@@ -2,7 +2,30 @@
  * The checks that all calls with options have in common. Unknown options are refused. Otherwise, a
  * call with a misspelt `expectedOffset` would append unconditionally.
  */
+import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
+import { formatValue } from "../../../common/format-value.js";
+import type { Random } from "../../../common/random.js";
+import type { TraceOption } from "../active-trace.js";
+
+/** The options that both clients have. */
+export interface CommonOptions {
+  /**
+   * The trace that the calls belong to, as a `traceparent` of W3C Trace Context, or a function that
+   * returns the `traceparent` of the current call. Default: the active trace, if the program uses
+   * OpenTelemetry.
+   */
+  readonly traceparent?: TraceOption | undefined;
+  /**
+   * Called with a warning about a likely mistake, such as a consumer that reads only the first
+   * partition of a Kafka topic. Default: `console.warn`.
+   */
+  readonly onWarning?: ((message: string) => void) | undefined;
+  /** Replaces the system's clock, for tests and simulators. */
+  readonly clock?: Clock;
+  /** Replaces the system's random numbers, for tests and simulators. */
+  readonly random?: Random;
+}
 
 /** Used when the caller gives no options, so that the check can be skipped. */
 export const noOptions: object = Object.freeze({});
@@ -21,6 +44,23 @@ export function refuseUnknownOptions(options: unknown, known: readonly string[])
     throw new ProglogError(
       "invalid-request",
       `There is no option ${name}; the options are ${names}.`,
+    );
+  }
+}
+
+/** @param ranges The smallest and largest value of each option that is a number. */
+export function checkRanges(
+  options: object,
+  ranges: Readonly<Record<string, readonly [number, number]>>,
+): void {
+  for (const [name, [least, largest]] of Object.entries(ranges)) {
+    const value: unknown = Reflect.get(options, name);
+    if (value === undefined) continue;
+    if (Number.isSafeInteger(value) && Number(value) >= least && Number(value) <= largest) continue;
+    const range = `an integer from ${String(least)} to ${String(largest)}`;
+    throw new ProglogError(
+      "invalid-request",
+      `Option ${name} must be ${range}, not ${formatValue(value)}.`,
     );
   }
 }

@@ -9,7 +9,8 @@ import { waitMsOf } from "../../../common/api/operations.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Calls } from "../calls.js";
 import { readRules, withRetries } from "../retries.js";
-import type { Deadline } from "../retries.js";
+import type { Deadline, Route } from "../retries.js";
+import { ServerRoute } from "../servers/route.js";
 
 export interface WorkerContext {
   readonly calls: Calls;
@@ -32,7 +33,7 @@ export function isTransient(error: unknown): boolean {
 interface RetryOptions<N> {
   readonly name: N;
   readonly leaseMs: number;
-  /** The server for the first try; by default, the transport chooses. */
+  /** The server for the first try; by default, the route chooses. */
   readonly first?: string | undefined;
   /** Called before each further try. */
   readonly onFailure?: () => void;
@@ -44,31 +45,31 @@ export function retryUntilAnswered<N extends "takeJobs" | "settleJobs">(
   { name, leaseMs, first, onFailure }: RetryOptions<N>,
   requestNow: () => In<N>,
 ): Promise<{ readonly answer: Out<N>; readonly sentMs: number; readonly server: string }> {
-  const { transport, clock, readTimeoutMs } = calls.parts;
-  const usual = transport.route();
+  const { transport, servers, clock, readTimeoutMs } = calls.parts;
+  const usual = new ServerRoute(servers, "call");
   let silenceMs = Math.max(silence.leastMs, leaseMs * silence.share);
   let lateMs = Infinity;
   let reportMs: number | undefined;
-  const route = {
-    note: usual.note.bind(usual),
+  const route: Route = {
+    note: (server, error) => usual.note(server, error),
     next: (one: Deadline) => (reportMs === undefined ? first : undefined) ?? usual.next(one),
-    pauseMs: (attempt: number) =>
+    pauseMs: (attempt) =>
       Math.min(
         attempt < pauses.earlyTries ? pauses.earlyMs : pauses.lateMs,
         usual.pauseMs(attempt),
       ),
-    check: async (error: ProglogError): Promise<void> => {
-      if (!isTransient(error)) return Promise.reject(error);
-      onFailure?.();
-      if (clock.now() >= lateMs) silenceMs *= 2;
-      lateMs = Infinity;
-      if (clock.now() < (reportMs ??= clock.now() + readTimeoutMs)) return;
-      reportMs = Infinity;
-      onError(error);
-    },
+  };
+  const check = async (error: ProglogError): Promise<void> => {
+    if (!isTransient(error)) return Promise.reject(error);
+    onFailure?.();
+    if (clock.now() >= lateMs) silenceMs *= 2;
+    lateMs = Infinity;
+    if (clock.now() < (reportMs ??= clock.now() + readTimeoutMs)) return;
+    reportMs = Infinity;
+    onError(error);
   };
   const limits = { signal, deadlineMs: Infinity };
-  return withRetries({ clock, route, rules: readRules }, limits, async (server) => {
+  return withRetries({ clock, route, rules: readRules, check }, limits, async (server) => {
     const request = requestNow();
     const sentMs = clock.now();
     const timeoutMs = waitMsOf(name, request) + Math.ceil(Math.min(silenceMs, silence.mostMs));

@@ -9,51 +9,39 @@ import type { KeyReadRequest } from "../../../common/api/keys/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import { parseJson } from "../../../common/text/parse-json.js";
 import type { FirstRecords } from "../../core/keys/key-stream.js";
-import type { LogLookup } from "../../core/log-lookup.js";
 import type { Deadline } from "../../core/retries.js";
 import { dataPath } from "../bindings.js";
 import { notOfNode } from "../errors.js";
+import type { HttpReads } from "../reads.js";
 import { recordsOf } from "../record.js";
 import type { HttpConsumedRecord } from "../record.js";
-import type { FetchTransport } from "../transport.js";
 
 type First = FirstRecords<HttpConsumedRecord>;
 
-export class HttpKeyReads {
-  readonly #transport: FetchTransport;
-
-  constructor(transport: FetchTransport) {
-    this.#transport = transport;
-  }
-
-  /**
-   * @returns Undefined if a consumer must take over.
-   * @throws ProglogError if no server has answered by the deadline; the signal's reason.
-   */
-  async read(
-    log: LogLookup,
-    { key, last }: KeyReadRequest,
-    limits: Deadline,
-  ): Promise<First | undefined> {
-    if (last === undefined) return undefined;
-    const query = new URLSearchParams({ key, last: `${last}` });
-    await log.findForRead(limits, "linearizable", "loop");
-    return this.#page(dataPath(log, `from=earliest&${query.toString()}`), limits);
-  }
-
-  async #page(path: string, limits: Deadline): Promise<First | undefined> {
-    const begun = { count: 0 };
-    try {
-      return await this.#transport.get(path, limits, async (answer) => {
-        begun.count += 1;
-        return firstOf(await answer.text());
-      });
-    } catch (error) {
-      if (limits.signal.aborted || !(error instanceof ProglogError)) throw error;
-      // The time is over, and a consumer wouldn't get an answer either.
-      if (error.retryable && begun.count === 0) throw error;
-      return undefined;
-    }
+/**
+ * @returns Undefined if a consumer must take over.
+ * @throws ProglogError if no server has answered by the deadline; the signal's reason.
+ */
+export async function readKey(
+  reads: HttpReads,
+  { key, last }: KeyReadRequest,
+  limits: Deadline,
+): Promise<First | undefined> {
+  if (last === undefined) return undefined;
+  const { log } = reads.parts;
+  await log.findForRead(limits, "linearizable", "loop");
+  const query = new URLSearchParams({ from: "earliest", key, last: `${last}` });
+  let hasBegun = false as boolean;
+  try {
+    return await reads.get(dataPath(log, query.toString()), limits, async (answer) => {
+      hasBegun = true;
+      return firstOf(await answer.text());
+    });
+  } catch (error) {
+    if (limits.signal.aborted || !(error instanceof ProglogError)) throw error;
+    // The time is over, and a consumer wouldn't get an answer either.
+    if (error.retryable && !hasBegun) throw error;
+    return undefined;
   }
 }
 

@@ -9,17 +9,18 @@ import { withDelay } from "../../core/queues/delay.js";
 import type { ResolvedOptions } from "../options.js";
 import { ConsumedRecord } from "../record.js";
 import { AtomicRequests } from "./atomic-requests.js";
-import type { LinkParts } from "../produce/producer-link.js";
-import { contentOfInput } from "../produce/producer.js";
+import { checkInput, contentOfInput } from "../produce/producer.js";
+import type { GrpcTransport } from "../transport.js";
 
 export function atomicOverGrpc(
-  { nodes, watch, servers }: Pick<LinkParts, "nodes" | "watch" | "servers">,
+  transport: GrpcTransport,
   { clock, traceparent, bufferedBytesMax }: ResolvedOptions,
 ): AtomicWire<Uint8Array> {
-  const requests = new AtomicRequests(nodes, watch, clock);
+  const requests = new AtomicRequests(transport);
   return {
     encode(inputs, delay) {
-      const records = encodeRecords(withDelay(inputs.map(contentOfInput), delay, clock));
+      const contents = inputs.map((input) => contentOfInput(checkInput(input)));
+      const records = encodeRecords(withDelay(contents, delay, clock));
       return { records, piece: records };
     },
     decode(piece) {
@@ -28,9 +29,8 @@ export function atomicOverGrpc(
       return new ConsumedRecord(decodeFrom({ offset: 0, timestampMs: 0, count: 1, records }, 0, 0));
     },
     join: (pieces) => Buffer.concat(pieces as Uint8Array[]),
-    send: async (...asked) => requests.send(...asked),
+    send: (...asked) => requests.send(...asked),
     loopOf: (after) => CursorRecord.loopOf(after),
-    position: servers.position,
     traceparent,
     callsMax: 10_000,
     bytesMax: bufferedBytesMax,

@@ -40,7 +40,7 @@ test.each([
   watch(client.produce("x"));
   await nodes.clock.advance(1);
   nodes.term = term;
-  await nodes.clock.advance(5500);
+  await nodes.clock.advance(4000);
   expect(nodes.appendStreams).toHaveLength(count);
   expect(nodes.appends.texts.flat().filter((text) => text === "x")).toHaveLength(1);
 });

@@ -4,12 +4,21 @@ import { expect, test } from "vitest";
 import type { Calls } from "../../../../src/client/core/calls.js";
 import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import { ProglogError } from "../../../../src/common/errors.js";
+import { serversOf } from "../answers.js";
+import { ManualClock } from "../manual-clock.js";
+
+/** The parts of a client that has already chosen its cluster. */
+function partsOf(idOf: () => Promise<number>) {
+  const clock = new ManualClock();
+  const servers = Object.assign(serversOf(clock), { prepare: () => undefined });
+  return { clock, servers, transport: { findLog: async () => ({ id: await idOf() }) } };
+}
 
 test.each(["append", undefined] as const)("a late answer for %s finds the new log", async (use) => {
   const refusals: ((error: Error) => void)[] = [];
   const idOf = async (): Promise<number> => new Promise((_, reject) => refusals.push(reject));
   const calls = {
-    parts: { clock: { now: () => 0 }, transport: { idOf } },
+    parts: partsOf(idOf),
     ask: async () => ({ log: { id: 7 } }),
   };
   const log = new LogLookup("mails", calls as unknown as Calls);
@@ -27,7 +36,7 @@ test("a late answer about an earlier log of the name leaves the live log alone",
   const answers: ((id: number) => void)[] = [];
   const idOf = async (): Promise<number> => new Promise((resolve) => answers.push(resolve));
   const log = new LogLookup("mails", {
-    parts: { clock: { now: () => 0 }, transport: { idOf } },
+    parts: partsOf(idOf),
   } as unknown as Calls);
   log.onMissing(() => expect.unreachable("the log counts as deleted"));
   const limits = { signal: new AbortController().signal, deadlineMs: Infinity };
@@ -44,7 +53,7 @@ test("late errors about an earlier log of the name leave the live log alone", as
   const creation = new Promise((_, reject) => (refuse = reject));
   const ids = [6, undefined, 7];
   const idOf = async () => ids.shift() ?? Promise.reject(gone);
-  const parts = { clock: { now: () => 0 }, transport: { idOf } };
+  const parts = partsOf(idOf);
   const calls = { parts, ask: async () => creation } as unknown as Calls;
   const limits = { signal: new AbortController().signal, deadlineMs: Infinity };
   const [earlier, log] = [new LogLookup("mails", calls), new LogLookup("mails", calls)];
@@ -61,7 +70,7 @@ test("late errors about an earlier log of the name leave the live log alone", as
 
 test("a lookup asks again if its client has deleted the log meanwhile", async () => {
   const ids = [1, 2];
-  const parts = { clock: { now: () => 0 }, transport: { idOf: async () => ids.shift() } };
+  const parts = partsOf(async () => ids.shift() ?? 0);
   const log = new LogLookup("mails", { parts } as unknown as Calls);
   const finding = log.find({ signal: new AbortController().signal, deadlineMs: Infinity });
   log.changed({ id: 1, isDeleted: true, askedMs: 0 });

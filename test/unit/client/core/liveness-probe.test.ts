@@ -1,26 +1,23 @@
 /** When a request behind a load balancer is given up. */
 import { expect, test } from "vitest";
 
-import { LivenessProbe } from "../../../../src/client/core/liveness-probe.js";
+import { serversOf } from "../answers.js";
 import { ManualClock } from "../manual-clock.js";
 
 /** Returns a function that says after how long a request is given up, if at all. */
 function behind(nodes: readonly string[]) {
   const clock = new ManualClock();
   let turn = 0;
-  const liveness = new LivenessProbe({
-    clock,
-    ask: async () => ({ term: 1, node: nodes[turn++ % nodes.length] }),
-    isShared: () => false,
-    othersThan: () => [],
-  });
+  const probe = async () => ({ term: 1, node: nodes[turn++ % nodes.length] });
+  const { liveness } = serversOf(clock, { seeds: ["s"], probe, isPinged: false });
   return async (takesMs: number, heldMs = 0): Promise<number | undefined> => {
     const sentMs = clock.now();
     let afterMs: number | undefined;
     const request = { server: "s", kind: "k", patienceMs: 400, heldMs };
-    const unwatch = liveness.watch(request, () => (afterMs = clock.now() - sentMs));
+    const watch = liveness.watch(request, () => (afterMs = clock.now() - sentMs));
+    watch.begin();
     await clock.advance(takesMs);
-    unwatch();
+    watch.close();
     return afterMs;
   };
 }
@@ -36,7 +33,7 @@ test("a request that the server holds on purpose keeps that time", async () => {
 
 test("slow requests soon get enough time, until requests are quick again", async () => {
   const send = behind(["a", "b"]);
-  for (let nth = 0; nth < 3; nth += 1) await send(5000);
+  for (let nth = 0; nth < 4; nth += 1) await send(5000);
   for (let nth = 0; nth < 5; nth += 1) expect(await send(5000)).toBeUndefined();
   for (let nth = 0; nth < 5; nth += 1) await send(10);
   expect(await send(5000)).toBeLessThan(2000);

@@ -1,9 +1,10 @@
 /** Reads avoid slow servers, and come back to them. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { ReadLatencies } from "../../../../src/client/core/read-latencies.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import { serversOf } from "../answers.js";
 import { manualHttp, shown, watch, watchLoop } from "../fetch/manual-http.js";
+import { ManualClock } from "../manual-clock.js";
 
 test("update() hardly notices a follower with a slow disk", async () => {
   const cluster = await TestCluster.start({ nodes: 3, seed: 2 });
@@ -49,16 +50,17 @@ test.each(["read", "loop"])("HTTP: after slow %ss, only reads move, for a while"
 });
 
 test("servers that are equally far aren't slow, even if another one fails at once", () => {
-  const times = new ReadLatencies({ now: () => 0 });
+  const servers = serversOf(new ManualClock(), { seeds: ["a", "c", "b"] });
+  const times = servers.health;
   const note = (server: string, ms: number): void => {
-    for (let nth = 0; nth < 3; nth += 1) times.note(server, ms);
+    for (let nth = 0; nth < 3; nth += 1) times.of(server).noteRead(ms, servers.clock.now());
   };
   note("a", 80);
   note("b", 100);
   note("c", 1);
   expect(times.withoutSlow(["a", "b", "c"])).toEqual(["c"]);
-  times.failed("c");
+  times.of("c").noteFailure(servers.clock.now());
   expect(times.withoutSlow(["a", "b", "c"])).toEqual(["a", "b", "c"]);
   note("a", 2000);
-  expect(times.firstUnlessSlow(["a", "c", "b"])).toBe("b");
+  expect(servers.readTarget()).toBe("b");
 });

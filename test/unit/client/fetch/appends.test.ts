@@ -162,7 +162,7 @@ test("an append that ends while its log is looked up is not applied, and is neve
   expect(valuesOf(await next())).toEqual(["kept"]);
 });
 
-test("the pauses between the tries of an append grow to a second, and end at a close", async () => {
+test("the pauses between the tries of an append grow to 0.4 seconds, and end at a close", async () => {
   const { client, clock, next, requests } = manualHttp();
   const call = watch(client.produce("x"));
   await (await next()).refuse("no-leader");
@@ -171,9 +171,7 @@ test("the pauses between the tries of an append grow to a second, and end at a c
     100,
     200,
     400,
-    800,
-    1000,
-    1000,
+    400,
   ].entries()) {
     await clock.advance(pauseMs - 1);
     expect(requests).toHaveLength(nth + 1);

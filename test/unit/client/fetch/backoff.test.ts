@@ -8,9 +8,9 @@ import type { HttpClient } from "../../../../src/client/http.js";
 import { manualHttp } from "./manual-http.js";
 
 test.each([
-  ["produce", "no-leader", [11, 25]],
-  ["endOffset", "no-leader", [11, 25]],
-  ["produce", "overloaded", [4, 14]],
+  ["produce", "no-leader", [11, 38]],
+  ["endOffset", "no-leader", [12, 25]],
+  ["produce", "overloaded", [2, 8]],
 ] as const)("%s after %s: tries within 0.5 s and 10 s", async (call, code, counts) => {
   let count = 0;
   const problem = { code, detail: "No.", retryable: true, outcome: "not_applied" };

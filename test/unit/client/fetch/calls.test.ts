@@ -9,8 +9,9 @@ import { linesOf, manualHttp, shown, timestampMs, watch } from "./manual-http.js
 test("each try of a read gets twice the time of the one before, up to 8 seconds", async () => {
   const { client, clock, next } = manualHttp();
   watch(client.read(0, { timeoutMs: 60_000 }));
+  // The first round has two servers. Each later one leaves out the one that has just failed.
   for (const [nth, tryMs] of [1000, 2000, 4000, 8000, 8000].entries()) {
-    const { init } = await next(nth === 0 ? 0 : 50);
+    const { init } = await next(nth < 2 ? 0 : 50);
     await clock.advance(tryMs - 1);
     expect(init.signal?.aborted).toBe(false);
     await clock.advance(1);
@@ -213,7 +214,7 @@ test.each(calls)("the time for a slow lookup counts towards the timeout of %s", 
 });
 
 test.each(calls)("a pause between tries of %s ends at the deadline", async (_, call) => {
-  const { client, clock, next, requests } = manualHttp();
+  const { client, clock, next, requests } = manualHttp({ servers: ["http://a.test"] });
   const watched = watch(call(client));
   await (await next()).findLog(1);
   await (await next(990)).refuse("no-quorum");

@@ -118,6 +118,7 @@ test("closing the client ends its probe of a silent server", async () => {
   await (await next()).accept(0);
   await clock.advance(6000);
   watch(client.read(0));
+  for (const _ of "bc") await (await next()).refuse("overloaded");
   await next();
   await client.close();
   expect(probes.map(({ line, init }) => [line[0], init.signal?.aborted])).toEqual([["a", true]]);

@@ -280,12 +280,15 @@ test.each<readonly [string, (log: HttpLog) => Promise<unknown>]>([
   watch(call(log));
   await (await next()).refuse("permission-denied");
   expect(client.log("orders")).toBe(log);
-  watch(call(log));
-  await (await next()).refuse("unknown-log");
+  // An append looks the log up again before it believes that.
+  const refuseAll = async (): Promise<void> => {
+    for (const ended = watch(call(log)); !ended.isDone;)
+      await (await next(50)).refuse("unknown-log");
+  };
+  await refuseAll();
   const fresh = client.log("orders");
   expect(fresh).not.toBe(log);
-  watch(call(log));
-  await (await next()).refuse("unknown-log");
+  await refuseAll();
   expect(client.log("orders")).toBe(fresh);
 });
 

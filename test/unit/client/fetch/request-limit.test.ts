@@ -1,7 +1,7 @@
 /** The bound on an `HttpClient`'s open requests. */
 import { expect, test } from "vitest";
 
-import { RequestLimit, requestsMax } from "../../../../src/client/fetch/request-limit.js";
+import { RequestLimit, requestsMax } from "../../../../src/client/core/servers/request-limit.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { ManualClock, turns } from "../manual-clock.js";
 

@@ -2,11 +2,10 @@
 import { Metadata } from "@grpc/grpc-js";
 import { expect, test, vi } from "vitest";
 
-import { KeyReads } from "../../../../src/client/grpc/keys/reads.js";
-import { LogReads } from "../../../../src/client/grpc/consume/log-reads.js";
+import { readKey } from "../../../../src/client/grpc/keys/reads.js";
 import { resolveClientOptions } from "../../../../src/client/grpc/options.js";
 import { AtomicRequests } from "../../../../src/client/grpc/transactions/atomic-requests.js";
-import { LeaderWatch } from "../../../../src/client/grpc/produce/leader-watch.js";
+import { GrpcTransport } from "../../../../src/client/grpc/transport.js";
 import { Features } from "../../../../src/common/api/features.js";
 import { fromServiceError, statusOfPage } from "../../../../src/wire/call-errors.js";
 import { ManualClock } from "../manual-clock.js";
@@ -25,20 +24,20 @@ function behindProxy(httpStatus: number) {
     );
   };
   const channels = { to: () => ({ call }), keepOnly: vi.fn() } as never;
-  const reads = LogReads.of(
+  const transport = new GrpcTransport(
     { ...resolveClientOptions({ servers: ["proxy.test:1"] }), clock },
     channels,
   );
-  return { clock, asked, channels, reads };
+  return { clock, asked, transport };
 }
 
 test.each([200, 401, 403, 404])(
   "after a page with %i, loops read keys for a while",
   async (status) => {
-    const { clock, asked, channels, reads } = behindProxy(status);
-    const keys = new KeyReads(reads, channels, new Features(clock));
+    const { clock, asked, transport } = behindProxy(status);
+    const keys = { transport, features: new Features(clock) };
     for (const count of [1, 1, 2]) {
-      const { isWhole = false } = (await keys.read({ key: "k" }, limits)) ?? {};
+      const { isWhole = false } = (await readKey(keys, { key: "k" }, limits)) ?? {};
       expect([isWhole, asked.length]).toEqual([false, count]);
       await clock.advance(6000);
     }
@@ -49,12 +48,8 @@ test.each([
   [403, "receipt", 2],
   [500, expect.objectContaining({ outcome: "unknown" }), 1],
 ])("after a page with %i, atomic appends travel alone", async (status, first, count) => {
-  const { clock, asked, channels, reads } = behindProxy(status);
-  const requests = new AtomicRequests(
-    channels,
-    new LeaderWatch(reads.parts.servers, channels, clock),
-    clock,
-  );
+  const { clock, asked, transport } = behindProxy(status);
+  const requests = new AtomicRequests(transport);
   for (const end of [first, "receipt"]) {
     const sending = requests
       .send("proxy.test:1", { parts: [] }, limits)

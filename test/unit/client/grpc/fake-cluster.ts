@@ -20,7 +20,7 @@ import { countRecords, decodeBatch } from "../../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
 import type { ClusterStatus } from "../../../../src/common/api/cluster-status.js";
-import type { ServerInfo } from "../../../../src/client/grpc/servers.js";
+import type { ServerInfo } from "../../../../src/client/core/cluster-admin.js";
 import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.js";
 import type {
   GetStatusRequest,

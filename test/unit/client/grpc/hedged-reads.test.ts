@@ -5,10 +5,10 @@ import { PassThrough } from "node:stream";
 
 import { expect, test, vi } from "vitest";
 
-import { LivenessProbe } from "../../../../src/client/core/liveness-probe.js";
 import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
-import { hedged } from "../../../../src/client/grpc/hedged-reads.js";
 import type { CallLimits } from "../../../../src/client/grpc/node-calls.js";
+import { GrpcTransport } from "../../../../src/client/grpc/transport.js";
+import { serversOf } from "../answers.js";
 import { ManualClock, turns } from "../manual-clock.js";
 
 const never = new Promise<never>(() => undefined);
@@ -22,11 +22,13 @@ function behind(nodes: readonly string[], luckyNth = 0) {
     const node = nodes[turn++ % nodes.length];
     return node === "hung" ? never : { term: 1, node };
   };
-  const liveness = new LivenessProbe({ clock, ask, isShared: () => true, othersThan: () => [] });
+  const servers = serversOf(clock, { seeds: ["s"], probe: ask });
+  servers.health.of("s").node = null;
   const sent: CallLimits[] = [];
   const call = async (_name: string, _request: object, one: CallLimits) =>
     sent.push(one) === luckyNth ? "answer" : never;
-  return { clock, sent, node: hedged({ address: "s", call } as never, liveness) };
+  const transport = { servers, channels: { to: () => ({ call }) } };
+  return { clock, sent, node: GrpcTransport.prototype.to.call(transport, "s") };
 }
 
 test.each([

@@ -41,7 +41,7 @@ describe("a read", () => {
     await turns();
     expect(tries.map(({ address }) => address).sort()).toEqual(nodes.members);
     // The next round leaves out the node that has just failed.
-    await nodes.clock.advance(100);
+    await nodes.clock.advance(50);
     expect(tries.map(({ timeoutMs }) => timeoutMs)).toEqual([1000, 2000, 4000, 8000, 8000]);
     expect(new Set(tries.slice(2).map(({ address }) => address)).size).toBe(3);
   });

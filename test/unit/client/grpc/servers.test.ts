@@ -1,9 +1,9 @@
 /** Which nodes a client asks, and what it learns from those that fail, refuse or answer late. */
 import { expect, test, vi } from "vitest";
 
+import { Members } from "../../../../src/client/core/servers/members.js";
+import type { MembersParts, ServerList } from "../../../../src/client/core/servers/members.js";
 import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
-import { Servers } from "../../../../src/client/grpc/servers.js";
-import type { ServerList, ServersParts } from "../../../../src/client/grpc/servers.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
 import { manualClock, randomFrom } from "../../storage/simulated.js";
@@ -15,9 +15,9 @@ const refused = new ProglogError("unauthenticated", "Who are you?");
 
 function serversOf(
   answers: Readonly<Record<string, Promise<ServerList>>>,
-  parts: Partial<ServersParts> = {},
-): Servers {
-  return new Servers({
+  parts: Partial<MembersParts> = {},
+): Members {
+  return new Members({
     seeds: Object.keys(answers),
     discovery: true,
     refreshMs: 5000,
@@ -89,12 +89,15 @@ test.each([
   servers.take(list);
   servers.failed("a:1");
   servers.take(list);
+  servers.succeeded("b:1", true);
   const targetsIn = async (ms: number): Promise<string[]> => {
     const targets = new Set<string>();
     for (let passedMs = 0; passedMs < ms; passedMs += 100) {
       clock.advance(100);
       await new Promise(setImmediate);
-      targets.add(servers.writeTarget("b:1"));
+      const target = servers.writeTarget();
+      servers.succeeded(target, true);
+      targets.add(target);
     }
     return [...targets];
   };
@@ -165,7 +168,7 @@ test("addresses that can't be dialled are ignored, and a list without any change
   const servers = serversOf({}, { seeds: ["a:1"] });
   servers.take(listOf(["a:1", ""], "a:1"));
   servers.take(listOf(["nowhere"], "nowhere", 2));
-  servers.learnLeader({ ...member, rpcAddr: "" });
+  servers.learnLeader("");
   expect([servers.leader, servers.addresses()]).toEqual(["a:1", ["a:1"]]);
 });
 
@@ -298,14 +301,14 @@ function knowingMembers(seed: string) {
 test("behind a proxy, no call goes to a member that has never answered, even if the proxy fails", async () => {
   const { servers, targetsAfter } = knowingMembers("proxy:1");
   expect(await targetsAfter(0)).toEqual(["proxy:1", "proxy:1"]);
-  expect(servers.isVerifying).toBe(true);
+  expect(servers.areAll(["proxy:1"])).toBe(false);
   servers.failed("proxy:1");
   expect(await targetsAfter(0)).toEqual(["proxy:1", "proxy:1"]);
   expect(servers.readTarget(["proxy:1"])).toBe("proxy:1");
   expect(servers.hasUntried(["proxy:1"])).toBe(false);
   servers.take(listOf(["b:1", "c:1", "d:1"], "d:1", 2));
   expect(await targetsAfter(10_000)).toEqual(["proxy:1", "proxy:1"]);
-  expect(servers.isVerifying).toBe(false);
+  expect(servers.areAll(["proxy:1"])).toBe(true);
 });
 
 test("behind a proxy, calls go directly to the members that have answered a probe", async () => {
@@ -339,7 +342,7 @@ test("a new list doesn't make the known members wait for another probe", async (
   expect(servers.addresses()).toEqual(["a:1", "proxy:1"]);
 });
 
-test.each<[string, Partial<ServersParts>]>([
+test.each<[string, Partial<MembersParts>]>([
   ["in a gateway", { seeds: ["proxy:1"], readsFromMembers: true }],
   ["if only one of the seeds is a member", { seeds: ["proxy:1", "a:1"] }],
 ])("members need no probe %s", (_, parts) => {
@@ -378,7 +381,7 @@ test("another cluster's answer to the first probe doesn't make an address usable
 });
 
 /** A client whose seed `alias:1` leads to this member. `far:1` is a standby. */
-async function withAliasOf(id: string): Promise<Servers> {
+async function withAliasOf(id: string): Promise<Members> {
   const plain = listOf(["a:1", "far:1"], "a:1");
   const members = plain.members.map((one) => ({ ...one, isStandby: one.id === "far:1" }));
   const ask = async (address: string): Promise<ServerList> => {

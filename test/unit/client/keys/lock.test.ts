@@ -83,6 +83,7 @@ test("updates of a key follow each other without a pause, even after one that fa
       yield* records;
     },
     transport: {
+      readKey: async () => undefined,
       inputOf: (value) => ({ value: String(value) }),
       itemOf: () => expect.unreachable("no call reads a page"),
       loopOf: () => expect.unreachable("no call has the option after"),

@@ -112,12 +112,14 @@ test.each([
 });
 
 test("waits for the only server with an intact copy, which is avoided after a silence", async () => {
-  const { client, clock, requests } = manualHttp();
+  const { client, clock, requests, probes } = manualHttp();
   const listing = watch(client.listKeys({ timeoutMs: 30_000 }));
   const isAtA = ({ line }: { line: string }): boolean => line.startsWith("a ");
   // Server a leaves its first request, and the questions whether it's alive, without an answer.
   for (let step = 0; step < 100 && !listing.isDone; step += 1) {
     await clock.advance(100);
+    for (const probe of probes.filter((one) => !isAtA(one)))
+      await probe.respond(new Response("", { headers: { "x-proglog-term": "1" } }));
     for (const asked of requests.slice(1))
       await (isAtA(asked)
         ? asked.answer({ messages: [], next: null })

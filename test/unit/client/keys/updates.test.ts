@@ -40,6 +40,7 @@ function start(...errors: Error[]) {
       yield await Promise.resolve(record);
     },
     transport: {
+      readKey: async () => undefined,
       inputOf: (value) => ({ value: value as string }),
       itemOf: () => expect.unreachable("no call reads a page"),
       loopOf: () => expect.unreachable("no call has the option after"),

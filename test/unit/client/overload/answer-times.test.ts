@@ -1,8 +1,8 @@
 /** A server that still answers, but slowly, gets longer tries instead of more of them. */
 import { expect, test, vi } from "vitest";
 
-import { AnswerTimes } from "../../../../src/client/core/overload/answer-times.js";
 import { readRules, withRetries } from "../../../../src/client/core/retries.js";
+import { Health } from "../../../../src/client/core/servers/health.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { ManualClock } from "../manual-clock.js";
@@ -10,7 +10,7 @@ import { ManualClock } from "../manual-clock.js";
 function start() {
   const clock = new ManualClock();
   const note = vi.fn();
-  const route = { answers: new AnswerTimes(clock), next: () => "a", note, pauseMs: () => 0 };
+  const route = { health: new Health(clock), next: () => "a", note, pauseMs: () => 0 };
   /** @returns The timeouts of the call's tries. */
   const call = async (latencyMs: number, timeoutMs = 10_000): Promise<number[]> => {
     const tries: number[] = [];
@@ -23,7 +23,7 @@ function start() {
     await clock.advance(Math.min(timeoutMs, latencyMs + 1));
     return tries;
   };
-  return { clock, note, call, answers: route.answers };
+  return { clock, note, call, answers: route.health };
 }
 
 test("a try lasts longer after a slow answer, but leaves half of the time", async () => {

@@ -10,12 +10,13 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { startGateway } from "../../../../src/agent/gateway.js";
 import { gatewayOptions } from "../../../../src/agent/options/gateway-options.js";
 import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
-import { HttpServers } from "../../../../src/client/fetch/servers.js";
+import { FetchTransport } from "../../../../src/client/fetch/transport.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { BusyLoop } from "../../../../src/common/busy-loop.js";
 import { BusySignal } from "../../../../src/common/busy-signal.js";
 import { Client, startNode } from "../../../../src/index.js";
 import { silentLogger } from "../../../../src/observability/logger.js";
+import { randomFrom } from "../../storage/simulated.js";
 import { ManualClock } from "../manual-clock.js";
 
 async function start(peers: string[] = []) {
@@ -106,16 +107,16 @@ test("over HTTP, timeouts count as marks from the second in mid-answer until a w
       else if (reply === "head") resolve(new Response(body, { headers }));
       else abortWith(reject);
     });
-  const parts = { urls: ["http://a"], clock, traceparent: () => undefined, warn: vi.fn() };
-  const servers = new HttpServers({ ...parts, fetch: send });
+  const parts = { seeds: ["http://a"], clock, traceparent: () => undefined, warn: vi.fn() };
+  const transport = new FetchTransport({ ...parts, random: randomFrom(1), fetch: send });
   const isMarkedAfter = async (next: typeof reply) => {
     await clock.advance(10_000);
     reply = next;
     const asked = { path: "/x", timeoutMs: 1000, signal: new AbortController().signal };
-    const asking = servers.ask("http://a", asked, async (from) => from.text()).catch(String);
+    const asking = transport.ask("http://a", asked, async (from) => from.text()).catch(String);
     await clock.advance(1001);
     await asking;
-    return servers.answers.isAnyBusy;
+    return transport.servers.health.isAnyBusy;
   };
   const marks = [];
   for (const next of ["nothing", "head", "nothing", "head", "nothing", "all", "nothing"] as const)
@@ -128,8 +129,8 @@ test("over HTTP, a mark counts for the server that has sent it", async () => {
   onTestFinished(() => marks.mockRestore());
   const url = `http://${(await start()).httpAddr}`;
   const parts = { clock: new ManualClock(), traceparent: () => undefined, warn: vi.fn() };
-  const servers = new HttpServers({ ...parts, urls: [url], fetch });
+  const transport = new FetchTransport({ ...parts, random: randomFrom(1), seeds: [url], fetch });
   const asked = { path: "/cluster", timeoutMs: 60_000, signal: new AbortController().signal };
-  await servers.ask(url, asked, async (from) => from.text());
-  expect(servers.answers.isBusy(url)).toBe(true);
+  await transport.ask(url, asked, async (from) => from.text());
+  expect(transport.servers.health.of(url).busyAtMs).toBe(parts.clock.now());
 });

@@ -81,7 +81,7 @@ test.each([1, 3])("a stalled leader of %i nodes turns no read into a consumer", 
   expect(await offer(calls.last, 1)).toEqual([]);
   expect(counts).not.toHaveProperty("consumer");
   expect(counts["readKey"]).toBe(100);
-  expect(counts["read"]).toBeLessThanOrEqual(nodes);
+  expect(counts).not.toHaveProperty("read");
 });
 
 test("a read moves on from a follower that hangs, without a consumer", async () => {

@@ -19,8 +19,8 @@ interface Call {
 async function start() {
   const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
   const clock = cluster.clock as unknown as Clock;
-  const transport = { busyAtMs: -Infinity };
-  const throttle = new Throttle({ clock, outcome: null, transport });
+  const health = { busyAtMs: -Infinity };
+  const throttle = new Throttle({ clock, outcome: null, health });
   const server = { freeMs: 0, callMs: 10, delayMs: (): number => 0 };
   const run = async (call: Call): Promise<void> => {
     const deadlineMs = call.startMs + timeoutMs;
@@ -29,7 +29,7 @@ async function start() {
     call.waitMs = clock.now() - call.startMs;
     server.freeMs = Math.max(server.freeMs, clock.now()) + server.callMs;
     const answerMs = server.freeMs + server.delayMs();
-    if (server.freeMs - clock.now() > 200) transport.busyAtMs = clock.now();
+    if (server.freeMs - clock.now() > 200) health.busyAtMs = clock.now();
     await sleep(clock, Math.min(answerMs, deadlineMs) - clock.now());
     throttle.leave(permit, answerMs <= deadlineMs);
     call.result = answerMs <= deadlineMs ? "good" : "late";
@@ -45,7 +45,7 @@ async function start() {
     return calls;
   };
   await offer(50, 2);
-  return { cluster, throttle, transport, server, offer };
+  return { cluster, throttle, health, server, offer };
 }
 
 const good = (calls: readonly Call[]) => calls.filter(({ result }) => result === "good").length;
@@ -111,9 +111,9 @@ test("if nothing answers, no call is held back", async () => {
 });
 
 test("a burst stops before its first timeout if a busy node falls silent", async () => {
-  const { cluster, transport, server, offer } = await start();
+  const { cluster, health, server, offer } = await start();
   await using _ = cluster;
-  transport.busyAtMs = cluster.clock.now();
+  health.busyAtMs = cluster.clock.now();
   Object.assign(server, { callMs: 0, delayMs: () => Infinity });
   const calls = await offer(500, 0.8);
   expect(calls.length - held(calls)).toBeLessThan(100);
@@ -129,9 +129,9 @@ test("the limit ends when the mark is forgotten", async () => {
 });
 
 test("a slow answer without a mark sets no limit, although an earlier one had the mark", async () => {
-  const { cluster, throttle, transport } = await start();
+  const { cluster, throttle, health } = await start();
   await using _ = cluster;
-  transport.busyAtMs = cluster.clock.now();
+  health.busyAtMs = cluster.clock.now();
   await cluster.advance(10);
   const permit = throttle.tryEnter(timeoutMs);
   await cluster.advance(900);
@@ -140,7 +140,7 @@ test("a slow answer without a mark sets no limit, although an earlier one had th
 });
 
 test("at a busy node, a call has no place while its function runs, and that time doesn't count", async () => {
-  const { cluster, throttle, transport, offer } = await start();
+  const { cluster, throttle, health, offer } = await start();
   await using _ = cluster;
   await offer(500, 1);
   await offer(20, 2);
@@ -151,7 +151,7 @@ test("at a busy node, a call has no place while its function runs, and that time
   });
   expect(slow).not.toContain(undefined);
   await cluster.advance(900);
-  transport.busyAtMs = cluster.clock.now();
+  health.busyAtMs = cluster.clock.now();
   for (const permit of slow) {
     throttle.enterState(permit, "open");
     throttle.checkCommit(permit);
@@ -161,14 +161,14 @@ test("at a busy node, a call has no place while its function runs, and that time
 });
 
 test("a commit isn't sent to a busy node with less time than the reads took", async () => {
-  const { cluster, throttle, transport } = await start();
+  const { cluster, throttle, health } = await start();
   await using _ = cluster;
   const permit = throttle.tryEnter(timeoutMs);
   await cluster.advance(600);
   throttle.enterState(permit, "paused");
   throttle.enterState(permit, "open");
   throttle.checkCommit(permit);
-  transport.busyAtMs = cluster.clock.now();
+  health.busyAtMs = cluster.clock.now();
   expect(() => throttle.checkCommit(permit)).toThrow("wasn't sent");
 });
 
@@ -176,11 +176,11 @@ test.each([
   [100, 10_000],
   [10_000, 100],
 ])("a slow call with a timeout of %i ms doesn't stall one with %i ms", async (firstMs, nextMs) => {
-  const { cluster, throttle, transport } = await start();
+  const { cluster, throttle, health } = await start();
   await using _ = cluster;
   const permit = throttle.tryEnter(firstMs);
   await cluster.advance(0.6 * firstMs);
-  transport.busyAtMs = cluster.clock.now();
+  health.busyAtMs = cluster.clock.now();
   throttle.leave(permit, true);
   await cluster.advance(10);
   expect(throttle.tryEnter(nextMs)).toBeDefined();

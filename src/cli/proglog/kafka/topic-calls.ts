@@ -11,8 +11,8 @@ import type {
   TopicDescription,
   TopicsPage,
 } from "../../../common/api/kafka/topics.js";
-import type { CallOptions, Calls } from "../calls.js";
-import { partsOf } from "../log-base.js";
+import type { CallOptions, Calls } from "../../../client/core/calls.js";
+import { partsOf } from "../../../client/core/log-base.js";
 
 export class TopicCalls {
   readonly #calls: Calls;

@@ -4,7 +4,7 @@
  * A client starts from the addresses it was given (the seeds) and asks some of them for the
  * members. It asks again if a call fails, if its list is old, or if a leader falls silent. The list
  * may be wrong. A wrong list costs only time, because every node relays writes and serves reads.
- * Only lists of the chosen cluster count (core/cluster-choice.ts).
+ * Only lists of the chosen cluster count (cluster-choice.ts).
  *
  * If no seed is a member's address, the seeds may be proxies or published ports, and the members
  * may be unreachable. A member is then used only after it has answered a probe (ADR-0115).
@@ -12,32 +12,23 @@
  * A standby is probably in another region, so it's tried last, unless a seed leads to it.
  *
  * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
- * the same cluster. A node that failed is avoided until it answers a probe
- * (core/liveness-probe.ts), and used anyway if all others failed too.
+ * the same cluster.
  */
-import { linkedAbort, unlessAborted } from "../../common/abort.js";
-import type { ClusterStatus } from "../../common/api/cluster-status.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LeaderHint, ProglogErrorOptions } from "../../common/errors.js";
-import { backoffMs, randomInteger } from "../../common/random.js";
-import type { Random } from "../../common/random.js";
-import { isAddress } from "../../wire/addresses.js";
-import { foreignClusterIn, isRefusal } from "../../wire/call-errors.js";
-import { KnownPosition } from "../core/appends/known-position.js";
-import type { ServerInfo } from "../core/cluster-admin.js";
-import { ClusterChoice } from "../core/cluster-choice.js";
-import { foreignClusterWarning } from "../core/cluster-rules.js";
-import type { Ballot, CastBallot, KnownCluster } from "../core/cluster-rules.js";
-import { LivenessProbe } from "../core/liveness-probe.js";
-import { AnswerTimes } from "../core/overload/answer-times.js";
-import { ReadLatencies } from "../core/read-latencies.js";
-import type { Deadline } from "../core/retries.js";
-import { lateToken } from "../core/token.js";
-import { UnreachedWarning } from "../core/unreached-warning.js";
-import type { ClientChannels } from "./node-calls.js";
-
-export type { Deadline, ServerInfo };
+import { withTimeout } from "../../../common/abort.js";
+import type { ClusterStatus } from "../../../common/api/cluster-status.js";
+import { ProglogError } from "../../../common/errors.js";
+import { randomInteger } from "../../../common/random.js";
+import { isAddress } from "../../../wire/addresses.js";
+import { foreignClusterIn, isRefusal } from "../../../wire/call-errors.js";
+import type { ClientChannels } from "../../grpc/node-calls.js";
+import type { ServerInfo } from "../cluster-admin.js";
+import { foreignClusterWarning } from "../cluster-rules.js";
+import type { Ballot, CastBallot } from "../cluster-rules.js";
+import type { Deadline } from "../retries.js";
+import { lowest } from "./health.js";
+import type { ProbeResponse } from "./liveness-probe.js";
+import { ranks, Servers, unpingedIdleMs } from "./servers.js";
+import type { ServersParts } from "./servers.js";
 
 /** The part of a node's status that the client uses. */
 export type ServerList = Pick<
@@ -49,12 +40,12 @@ export type ServerList = Pick<
 /** While a node is busy, the client asks this much less often for the members, in unary calls. */
 const busyRefreshFactor = 6;
 
-export interface ServersParts {
-  readonly seeds: readonly string[];
+export interface MembersParts extends Pick<
+  ServersParts,
+  "seeds" | "clock" | "random" | "standing" | "warn"
+> {
   /** False: connect only to the seeds. */
   readonly discovery: boolean;
-  readonly clock: Clock;
-  readonly random: Random;
   readonly refreshMs: number;
   /**
    * True: read from all members alike, and only from members. By default, reads avoid the leader,
@@ -65,13 +56,6 @@ export interface ServersParts {
   readonly ask: (address: string, timeoutMs: number) => Promise<ServerList>;
   /** Carries the requests of a vote. Without it, the cluster that answered last is chosen. */
   readonly channels?: Pick<ClientChannels, "to" | "resolve" | "tokens">;
-  /** For a gateway that starts over: the result of its last vote. */
-  readonly standing?: KnownCluster | undefined;
-  /**
-   * Called when the cluster changes, once if another one answers at a member's address, and once if
-   * no node has ever answered.
-   */
-  readonly warn?: (message: string) => void;
   /** Called when another cluster has replaced the chosen one, before its members are known. */
   readonly onReplaced?: (formerId: string) => void;
   /** Called with the addresses that need a channel, at least after each new list of members. */
@@ -92,7 +76,10 @@ const suspectAskMs = 300;
 const lookBehindMs = 2500;
 /** A reachable member answers its first probe within this time. */
 const verifyMs = 2000;
-const coolDown = { baseMs: 200, maxMs: 5000 };
+/** While a node behind a load balancer hangs, each call that reaches it loses this wait. */
+const hangingIdleMs = 500;
+/** A server that has answered a change this recently gets the next one without a question first. */
+const recentMs = 1000;
 
 /** A vote cancels its own requests long before this timeout. */
 const ballotMsMax = 30_000;
@@ -101,26 +88,19 @@ interface ListBallot extends Ballot {
   readonly list: ServerList;
 }
 
-interface Failing {
-  readonly count: number;
-  readonly untilMs: number;
-}
-
-export class Servers {
-  readonly position: KnownPosition;
-  readonly choice: ClusterChoice<ListBallot>;
-  readonly latencies: ReadLatencies;
-  readonly answers: AnswerTimes;
-  /** Watches the calls to a load balancer, which answers the pings of a connection itself. */
-  readonly liveness: LivenessProbe;
-  readonly #parts: ServersParts;
+export class Members extends Servers {
+  readonly #parts: MembersParts;
   #members: readonly ServerInfo[] = [];
+  /** The addresses of `#members`, unless discovery is off. */
+  #advertised: readonly string[] = [];
   /** The newest list, from which `#members` come. */
   #newest: ServerList | undefined;
   #leader: string | undefined;
   /** Without discovery: the seed that last said that it leads. Others may be unable to relay. */
   #leadingSeed: string | undefined;
-  readonly #failing = new Map<string, Failing>();
+  /** The server that has last answered a change, unless one has failed since. */
+  #answered: string | undefined;
+  #answeredMs = -Infinity;
   /** The members' addresses that must answer a probe before their first call. */
   readonly #unverified = new Set<string>();
   #verifyingUntilMs = -Infinity;
@@ -129,73 +109,57 @@ export class Servers {
   /** The id of the node that last voted at each seed, which may be another name for its address. */
   readonly #seedNodes = new Map<string, string>();
   #refreshing: Promise<boolean> | undefined;
-  #refreshedMs: number | undefined;
+  #refreshedMs = -Infinity;
   #silentRounds = 0;
   #hasWarned = false;
-  readonly #unreached: UnreachedWarning;
   #refusal: ProglogError | undefined;
-  /** Why a node most recently failed to answer. Undefined once a node answers. */
-  #silence: string | undefined;
-  /** The last failure of a call. Undefined once a call succeeds. */
-  #lastError: ProglogError | undefined;
-  /** Rises with each read, so that reads are spread evenly. */
+  /** Rises with each read and each probe, so that they are spread evenly. */
   #turn: number;
 
-  constructor(parts: ServersParts) {
-    this.#parts = parts;
-    this.latencies = new ReadLatencies(parts.clock);
-    this.answers = new AnswerTimes(parts.clock);
-    this.#unreached = new UnreachedWarning(parts.clock, (message) => parts.warn?.(message));
-    this.position = new KnownPosition({
-      clock: parts.clock,
-      clusterId: () => this.choice.id,
-      servers: () => [this.writeTarget()].flatMap((first) => [first, this.readTarget([first])]),
-      ask: async (address, timeoutMs) => {
-        const list = await parts.channels
-          ?.to(address)
-          .call("status", { isLocal: true }, { timeoutMs });
-        if (list !== undefined) this.position.hear(list.clusterId, list.position);
-      },
-    });
-    // Starts at a random node, so that programs that start together don't all read from the same
-    // one.
-    this.#turn = randomInteger(parts.random, askedMax);
-    this.liveness = new LivenessProbe({
-      clock: parts.clock,
-      ask: async (address, signal) => {
-        const ballot = await this.#ballotOf(address, signal);
-        // Another cluster must be outvoted before its answer makes the address usable.
-        const { id } = this.choice;
-        const isForeign = ballot !== undefined && id !== null && ballot.clusterId !== id;
-        if (isForeign && this.#unverified.has(address))
-          await this.follows(address, ballot.clusterId);
-        return ballot?.clusterId === this.choice.id
-          ? { term: ballot.list.term, node: ballot.node }
-          : undefined;
-      },
-      isShared: (address) => this.choice.isShared(address),
-      othersThan: () => [],
-    });
-    this.choice = new ClusterChoice({
-      clock: parts.clock,
-      servers: async () => this.#named(),
-      told: () => this.#advertised(),
-      standing: parts.standing,
-      warn: parts.warn,
+  constructor(parts: MembersParts) {
+    super({
+      ...parts,
+      isPinged: true,
       tokens: parts.channels?.tokens,
-      onForeignCluster: (ballot) => this.#warnOf(ballot),
+      servers: async () => this.#named(),
+      told: () => this.#advertised,
       ask: async (address, signal) => this.#ballotOf(address, signal),
-      onChange: (answers, formerId) => {
-        if (formerId !== null) {
-          this.#leader = this.#leadingSeed = undefined;
-          parts.onReplaced?.(formerId);
-        }
-        const known = this.#leader;
-        for (const { list } of answers) this.take(list);
-        // A follower's ballot may name a leader that has just failed.
-        if (!answers.some(({ node, list }) => node === list.leader?.id)) this.#leader = known;
-      },
+      probe: async (address, signal, suspect) => this.#probe(address, signal, suspect),
+      onForeignCluster: (ballot) => this.#warnOf(ballot),
+      onChange: (answers, formerId) => this.#join(answers as readonly ListBallot[], formerId),
     });
+    this.#parts = parts;
+    // Programs that start together shouldn't all read from the same node.
+    this.#turn = randomInteger(parts.random, askedMax);
+  }
+
+  #join(answers: readonly ListBallot[], formerId: string | null): void {
+    if (formerId !== null) {
+      this.#leader = this.#leadingSeed = undefined;
+      this.#parts.onReplaced?.(formerId);
+    }
+    const known = this.#leader;
+    for (const { list } of answers) this.take(list);
+    // A follower's ballot may name a leader that has just failed.
+    if (!answers.some(({ node, list }) => node === list.leader?.id)) this.#leader = known;
+  }
+
+  async #probe(
+    address: string,
+    signal: AbortSignal,
+    suspect: string | undefined,
+  ): Promise<ProbeResponse | undefined> {
+    const ballot = await this.#ballotOf(address, signal);
+    if (ballot === undefined) return undefined;
+    const { clusterId, list, node, hasLeader } = ballot;
+    // Another cluster must be outvoted before its answer makes the address usable.
+    if (this.choice.id !== null && clusterId !== this.choice.id)
+      await this.follows(address, clusterId);
+    if (clusterId !== this.choice.id) return undefined;
+    this.position.hear(clusterId, list.position);
+    if (suspect !== undefined && this.#parts.readsFromMembers !== true) this.take(list, suspect);
+    // A request that is sent again before the election has ended would go to the old leader.
+    return { term: hasLeader === true ? list.term : undefined, node };
   }
 
   /** The seeds, and the addresses behind their names, because a connection reaches only one. */
@@ -205,33 +169,25 @@ export class Servers {
     return [...new Set([...seeds, ...(await Promise.all(behind)).flat()])];
   }
 
-  #advertised(): string[] {
-    return this.#parts.discovery ? this.#members.map((member) => member.rpcAddr) : [];
-  }
-
   /** The members' addresses, except those that still have to answer their first probe. */
-  #verified(): string[] {
+  #verified(): readonly string[] {
+    if (this.#unverified.size === 0) return this.#advertised;
     for (const address of this.#unverified) {
       if (!this.liveness.isOutOfReach(address)) this.#unverified.delete(address);
     }
-    return this.#advertised().filter((address) => !this.#unverified.has(address));
+    return this.#advertised.filter((address) => !this.#unverified.has(address));
   }
 
   /** Requires a probe of each new member, unless a seed is a member's address. */
   #verifyNew(known: readonly string[]): void {
     const { seeds, readsFromMembers = false } = this.#parts;
-    const told = this.#advertised();
+    const told = this.#advertised;
     if (readsFromMembers || seeds.some((seed) => told.includes(seed))) return;
     for (const address of told.filter((one) => !known.includes(one))) {
       this.#unverified.add(address);
       this.liveness.lose(address);
-      this.#verifyingUntilMs = this.#parts.clock.now() + verifyMs;
+      this.#verifyingUntilMs = this.clock.now() + verifyMs;
     }
-  }
-
-  /** True if a member may soon answer its first probe, and then serve what the seeds can't. */
-  get isVerifying(): boolean {
-    return this.#unverified.size > 0 && this.#parts.clock.now() < this.#verifyingUntilMs;
   }
 
   #warnOf({ server, clusterId }: CastBallot): void {
@@ -251,10 +207,10 @@ export class Servers {
       .catch((error: unknown) => {
         // Its channel would keep dialling, and so keep an idle program from ending.
         if (this.#unverified.has(address)) this.#dropChannel(address);
-        this.#noteContact(isRefusal(error));
+        this.noteContact(isRefusal(error));
         throw error;
       });
-    this.#noteContact(true);
+    this.noteContact(true);
     if (typeof list?.clusterId !== "string") return undefined;
     const { clusterId, node, leader, recoveredFrom } = list;
     if (this.#parts.seeds.includes(address)) this.#seedNodes.set(address, node.id);
@@ -264,14 +220,8 @@ export class Servers {
     return { clusterId, node: node.id, hasLeader, recoveredFrom, voterCount, list };
   }
 
-  #noteContact(isAnswered: boolean): void {
-    if (isAnswered) this.#unreached.noteAnswer();
-    else if (this.#parts.channels?.tokens?.isAwaited !== true)
-      this.#unreached.noteFailure(() => this.noAnswer().message);
-  }
-
   #dropChannel(address: string): void {
-    const others = this.#advertised().filter((one) => one !== address);
+    const others = this.#advertised.filter((one) => one !== address);
     this.#parts.onMembers(new Set([...others, ...this.#parts.seeds]));
   }
 
@@ -298,20 +248,15 @@ export class Servers {
     }));
   }
 
-  /** The address of the leader, as far as is known. */
-  get leader(): string | undefined {
+  override get leader(): string | undefined {
     return this.#leader;
   }
 
-  /** The newest term that a node has reported. */
-  get term(): number | undefined {
-    return this.#newest?.term;
-  }
-
   /** The seeds, and the members' verified addresses at which no other cluster answers. */
-  addresses(): string[] {
-    const members = this.#verified().filter((address) => !this.choice.isOutvoted(address));
-    return [...new Set([...members, ...this.#parts.seeds])];
+  override addresses(): readonly string[] {
+    const all = this.#verified().filter((address) => !this.choice.isOutvoted(address));
+    for (const seed of this.#parts.seeds) if (!all.includes(seed)) all.push(seed);
+    return all;
   }
 
   /** True if a member has this address, and no other node has answered there. */
@@ -321,91 +266,122 @@ export class Servers {
   }
 
   /** True if calls go through a load balancer, because the leader's own address is of no use. */
-  get isBalanced(): boolean {
-    if (this.#leader !== undefined && !this.#isCooling(this.#leader)) return false;
+  get #isBalanced(): boolean {
+    if (this.#isReady(this.#leader)) return false;
     return this.#parts.seeds.some((seed) => this.liveness.isBalanced(seed));
   }
 
-  /** Notes the leader that a node has named. */
-  learnLeader(hint: LeaderHint): void {
-    if (isAddress(hint.rpcAddr)) this.#setLeader(hint.rpcAddr);
+  /** A load balancer answers the pings of a connection itself. */
+  override get idleMs(): number | undefined {
+    if (!this.#isBalanced) return undefined;
+    const isHanging = this.addresses().some((one) => this.liveness.hasHangingNode(one));
+    return isHanging ? hangingIdleMs : unpingedIdleMs;
   }
 
-  #setLeader(address: string | undefined): void {
-    this.#leader = this.#parts.discovery ? address : undefined;
+  /** Picks one follower. A seed may be the leader under another name, so it's the last choice. */
+  override witnessesFor(suspect: string): readonly string[] {
+    if (this.liveness.isBalanced(suspect)) return [];
+    const fit = lowest(this.othersThan(suspect), (address) => {
+      const isFollower = address !== this.#leader && this.#advertised.includes(address);
+      return 2 * Number(!this.#isReady(address)) + Number(!isFollower);
+    });
+    return fit.splice((this.#turn += 1) % Math.max(1, fit.length), 1);
   }
 
-  /** Avoids a node for a while, because it didn't answer, or answered incorrectly. */
-  failed(address: string, error?: unknown): void {
+  override prepare(limits: Deadline, need: "anyone" | "leader" | "news"): Promise<void> | undefined {
+    if (need === "anyone" ? this.#members.length > 0 : this.#knowsTarget(need === "news")) {
+      if (need === "anyone" && this.isStale) void this.refresh();
+      return super.prepare(limits, need);
+    }
+    const learning = this.learn(limits).catch(() => false);
+    return learning.then(async (hasAnswer) => {
+      // If nobody lists the members, the seeds may still answer a read.
+      if (!hasAnswer && need !== "anyone") throw this.noAnswer({});
+      await super.prepare(limits, need);
+    });
+  }
+
+  /** True if a change needn't ask first who leads, which also finds a node that answers. */
+  #knowsTarget(isInDoubt: boolean): boolean {
+    const recent = this.clock.now() - this.#answeredMs < recentMs ? this.#answered : undefined;
+    if (!isInDoubt && recent !== undefined && this.writeTarget() === recent) {
+      if (this.isStale) this.refreshAt(recent);
+      return true;
+    }
+    // If a load balancer is the only way, it doesn't matter who leads.
+    const hasOneWay = this.#isBalanced && this.addresses().length === 1;
+    return (hasOneWay || (!isInDoubt && this.#leader !== undefined)) && !this.isStale;
+  }
+
+  override learnLeader(rpcAddr: string): boolean {
+    if (!isAddress(rpcAddr) || !this.#parts.discovery) return false;
+    this.#leader = rpcAddr;
+    return true;
+  }
+
+  override failed(address: string, error?: unknown): void {
     const foreignId = foreignClusterIn(error);
     if (foreignId !== undefined) this.choice.hear(address, foreignId);
-    // Such a failure says nothing about the member that has this address.
-    if (this.choice.isOutvoted(address)) return;
-    if (error instanceof ProglogError) this.#lastError = error;
-    this.choice.noteFailure();
-    this.latencies.failed(address);
-    if (this.addresses().length > 1) this.liveness.lose(address);
-    const { clock, random } = this.#parts;
-    const count = (this.#failing.get(address)?.count ?? 0) + 1;
-    const delayMs = coolDown.baseMs / 2 + backoffMs(random, count - 1, coolDown);
-    this.#failing.set(address, { count, untilMs: clock.now() + delayMs });
-    this.#forgetLeaderAt(address);
+    super.failed(address, error);
   }
 
-  /** Avoids a node for a moment, because it answers but can't serve the call now. */
-  passOver(address: string, forMs = coolDown.baseMs): void {
-    const count = this.#failing.get(address)?.count ?? 0;
-    this.#failing.set(address, { count, untilMs: this.#parts.clock.now() + forMs });
-    this.#forgetLeaderAt(address);
-  }
-
-  #forgetLeaderAt(address: string): void {
+  override passOver(address: string, forMs?: number): void {
+    super.passOver(address, forMs);
     if (this.#leader === address) this.#leader = undefined;
     if (this.#leadingSeed === address) this.#leadingSeed = undefined;
+    if (this.#answered === address) this.#answered = undefined;
   }
 
-  succeeded(address: string): void {
-    this.#unreached.noteAnswer();
-    this.#lastError = undefined;
-    this.#failing.delete(address);
-    this.liveness.forget(address);
+  override leave(address: string, _better: string, error: ProglogError): void {
+    this.failed(address, error);
   }
 
-  #isCooling(address: string): boolean {
-    return this.#untilOf(address) > this.#parts.clock.now() || this.liveness.isOutOfReach(address);
+  override succeeded(address: string, isWrite = false): void {
+    super.succeeded(address);
+    if (!isWrite) return;
+    this.#answered = address;
+    this.#answeredMs = this.clock.now();
   }
 
-  /** Returns the node to send writes to: the leader, or a node that will relay them. */
-  writeTarget(relay?: string): string {
+  override isDoubtful(address: string): boolean {
+    return this.isLastResort(address);
+  }
+
+  #isReady(address: string | undefined): address is string {
+    return address !== undefined && this.rankOf(address) < ranks.avoided;
+  }
+
+  /** Returns the leader, or a node that will relay the call. */
+  override writeTarget(tried: readonly string[] = []): string {
     const leader = this.#leader ?? this.#leadingSeed;
-    if (leader !== undefined && !this.#isCooling(leader)) return leader;
-    if (relay !== undefined && !this.#isCooling(relay)) return relay;
+    if (this.#isReady(leader)) return leader;
+    const relay = this.clock.now() - this.#answeredMs < recentMs ? this.#answered : undefined;
+    if (this.#isReady(relay) && !tried.includes(relay)) return relay;
     return this.#oneOf(this.addresses());
   }
 
-  /** Returns the node to read from: if possible a quick follower, and none of `except`. */
-  readTarget(except: readonly string[] = []): string {
+  /** Returns a quick follower if possible. */
+  override readTarget(tried: readonly string[] = []): string {
     const { readsFromMembers = false } = this.#parts;
     const others = this.addresses().filter(
-      (address) => !except.includes(address) && (!readsFromMembers || this.#isMember(address)),
+      (address) => !tried.includes(address) && (!readsFromMembers || this.#isMember(address)),
     );
     const avoided = readsFromMembers ? undefined : this.#leader;
     const ready = others.filter((address) => this.#isPreferred(address));
     // Under overload, every node that gets the reads looks slow, and the leader has most to lose.
-    const { isAnyBusy } = this.answers;
-    const quick = isAnyBusy ? ready : this.latencies.withoutSlow(ready);
+    const { isAnyBusy } = this.health;
+    const quick = isAnyBusy ? ready : this.health.withoutSlow(ready);
     const followers = quick.filter((address) => address !== avoided);
     // With an equal share of the reads, a follower might never work off its backlog.
-    const fit = isAnyBusy ? this.answers.leastLoaded(followers) : followers;
-    this.#turn += 1;
-    const next = fit[this.#turn % Math.max(1, fit.length)];
+    const fit = isAnyBusy ? lowest(followers, (one) => this.health.of(one).openCount) : followers;
+    const next = fit[(this.#turn += 1) % Math.max(1, fit.length)];
     // If the only other members are slow, the leader is better.
     if (next === undefined && quick.length < ready.length) return this.#oneOf(quick);
     return next ?? this.#oneOf(others.length > 0 ? others : this.addresses());
   }
 
   #isPreferred(address: string): boolean {
-    return this.#isMember(address) && !this.#isCooling(address) && !this.isLastResort(address);
+    return this.#isMember(address) && this.rankOf(address) === ranks.fit;
   }
 
   /** True for a standby that the program hasn't named. */
@@ -418,21 +394,22 @@ export class Servers {
     );
   }
 
-  /** True if a stream is at a standby, although another member could serve it. */
-  shouldLeave(address: string): boolean {
+  /** A stream should leave a standby if another member could serve it. */
+  override shouldLeave(address: string): boolean {
     // A learner may have become a standby since the stream was opened.
     const isLearner = this.#members.some(({ rpcAddr, voter }) => !voter && rpcAddr === address);
     if (isLearner && this.isStale) this.refreshAt(address);
     return this.isLastResort(address) && this.addresses().some((one) => this.#isPreferred(one));
   }
 
-  /** True if a member is left to try. */
-  hasUntried(tried: readonly string[]): boolean {
+  override hasUntried(tried: readonly string[]): boolean {
     return this.addresses().some((address) => this.#isMember(address) && !tried.includes(address));
   }
 
-  othersThan(address: string): string[] {
-    return this.addresses().filter((other) => other !== address);
+  /** A member may soon answer its first probe, and then serve what the seeds can't. */
+  override areAll(tried: readonly string[]): boolean {
+    const isVerifying = this.#unverified.size > 0 && this.clock.now() < this.#verifyingUntilMs;
+    return !this.hasUntried(tried) && !isVerifying;
   }
 
   /**
@@ -446,20 +423,14 @@ export class Servers {
     return told.some((member) => this.choice.isOutvoted(member));
   }
 
-  /** Picks an address that isn't avoided now, or else the address whose cool-down ends first. */
+  /** Picks an address that isn't avoided now, or else the one whose cool-down ends first. */
   #oneOf(addresses: readonly string[]): string {
-    const ready = addresses.filter((address) => !this.#isCooling(address));
-    const near = ready.filter((address) => !this.isLastResort(address));
-    const best = near.length > 0 ? near : ready;
-    const chosen = best[randomInteger(this.#parts.random, best.length)];
-    if (chosen !== undefined) return chosen;
-    const byTime = [...addresses].sort((a, b) => this.#untilOf(a) - this.#untilOf(b));
-    return byTime[0] ?? "";
-  }
-
-  #untilOf(address: string): number {
-    if (this.choice.isOutvoted(address)) return Number.MAX_SAFE_INTEGER;
-    return this.#failing.get(address)?.untilMs ?? 0;
+    const best = lowest(addresses, (address) => {
+      const rank = this.rankOf(address);
+      if (rank < ranks.avoided) return rank;
+      return rank === ranks.foreign ? Infinity : rank + this.health.of(address).avoidedUntilMs;
+    });
+    return best[randomInteger(this.random, best.length)] ?? "";
   }
 
   /** True if the list of members is older than `refreshMs`. */
@@ -468,8 +439,8 @@ export class Servers {
   }
 
   isOlderThan(ageMs: number): boolean {
-    const factor = this.answers.isAnyBusy ? busyRefreshFactor : 1;
-    return this.#parts.clock.now() - (this.#refreshedMs ?? -Infinity) >= factor * ageMs;
+    const factor = this.health.isAnyBusy ? busyRefreshFactor : 1;
+    return this.clock.now() - this.#refreshedMs >= factor * ageMs;
   }
 
   /**
@@ -489,12 +460,12 @@ export class Servers {
 
   /** Like `refresh()` in the background, but asks only one node, which is serving this client. */
   refreshAt(address: string): void {
-    this.#refreshedMs = this.#parts.clock.now();
+    this.#refreshedMs = this.clock.now();
     void this.#ask(undefined, [address]);
   }
 
   /** Asks a silent address again, in case it's a load balancer that has shown only one node. */
-  lookBehind(address: string): void {
+  override lookBehind(address: string): void {
     const isMember = this.#members.some(({ rpcAddr }) => rpcAddr === address);
     if (this.#members.length > 1 && !isMember && this.isOlderThan(lookBehindMs))
       this.refreshAt(address);
@@ -506,39 +477,13 @@ export class Servers {
    * @throws ProglogError `unavailable` at the deadline; the signal's reason.
    */
   async learn({ signal, deadlineMs }: Deadline): Promise<boolean> {
-    const { clock } = this.#parts;
-    const late = new AbortController();
-    const either = linkedAbort(signal, late.signal);
-    const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), 2 ** 31 - 1);
-    const timer = clock.setTimer(leftMs, () => late.abort(this.noAnswer()));
-    try {
-      return await unlessAborted(this.refresh(), either.signal);
-    } finally {
-      timer.cancel();
-      either.end();
-    }
+    const { clock } = this;
+    const timeoutMs = Math.min(Math.max(0, deadlineMs - clock.now()), 2 ** 31 - 1);
+    const timeoutError = (): Error => this.noAnswer();
+    return withTimeout({ clock, timeoutMs, timeoutError, signal }, async () => this.refresh());
   }
 
-  /** Why calls are failing. Undefined if the last one has succeeded. */
-  get lastError(): ProglogError | undefined {
-    const error = this.choice.refusal ?? this.#lastError;
-    const isSilent = error?.code === "unavailable" && this.#silence !== undefined;
-    const hasAllFailed = this.addresses().every((address) => this.#failing.has(address));
-    return isSilent && hasAllFailed ? this.noAnswer() : error;
-  }
-
-  /** The error if no node answers. */
-  noAnswer(options: ProglogErrorOptions = { outcome: null }): ProglogError {
-    if (this.choice.tie !== undefined) return this.choice.tie;
-    if (this.#parts.channels?.tokens?.isAwaited === true) return lateToken(options);
-    const why = this.#silence === undefined ? "" : ` ${this.#silence}`;
-    const detail = `No node answers at ${this.addresses().join(", ")}.${why}`;
-    return new ProglogError("unavailable", detail, options);
-  }
-
-  /**
-   * Asks a node for the members. @throws ProglogError, also if its cluster isn't the chosen one.
-   */
+  /** Asks a node for the members. @throws ProglogError, also if it's of another cluster. */
   async #listAt(address: string, timeoutMs: number): Promise<ServerList> {
     const { ask } = this.#parts;
     const list = await ask(address, timeoutMs).catch(async (error: unknown) => {
@@ -557,52 +502,38 @@ export class Servers {
     if (this.choice.id === null) void this.choice.settle();
     let answers = 0;
     let hasList = false;
-    let hasLeader = false;
-    await new Promise<void>((resolve) => {
-      let pending = asked.length;
-      const finish = (): void => {
-        pending -= 1;
-        if (hasLeader || pending === 0) resolve();
-      };
-      for (const address of asked) {
-        this.#listAt(address, timeoutMs).then(
-          (list) => {
-            hasList = true;
-            this.#refusal = undefined;
-            this.#silence = undefined;
-            answers += 1;
-            this.#noteSeed(address, list);
-            if (this.take(list, suspect)) hasLeader = true;
-            finish();
-          },
-          (error: unknown) => {
-            // A refusal shows that the node is up, so it counts as an answer. The call that follows
-            // gets the same refusal.
-            if (isRefusal(error)) {
-              if (!hasList) this.#refusal = error;
-              answers += 1;
-            }
-            // An error without a cause is a timeout. A node that is only slow may soon be the
-            // leader, so it isn't avoided.
-            if (error instanceof Error && error.cause !== undefined) {
-              this.failed(address);
-              this.#silence = error.message;
-            }
-            finish();
-          },
-        );
+    const hearFrom = async (address: string, onLeader: () => void): Promise<void> => {
+      try {
+        const list = await this.#listAt(address, timeoutMs);
+        hasList = true;
+        answers += 1;
+        this.#refusal = this.silence = undefined;
+        this.#noteSeed(address, list);
+        if (this.take(list, suspect)) onLeader();
+      } catch (error) {
+        // A refusal shows that the node is up. The call that follows gets the same refusal.
+        if (isRefusal(error)) answers += 1;
+        if (isRefusal(error) && !hasList) this.#refusal = error;
+        // An error without a cause is a timeout. A node that is only slow may soon be the leader.
+        if (!(error instanceof Error) || error.cause === undefined) return;
+        this.failed(address);
+        this.silence = error.message;
       }
+    };
+    await new Promise<unknown>((resolve) => {
+      const onLeader = (): void => resolve(undefined);
+      void Promise.all(asked.map(async (address) => hearFrom(address, onLeader))).then(resolve);
     });
-    if (answers === 0) this.#lastError ??= this.noAnswer();
-    this.#noteContact(answers > 0);
+    if (answers === 0) this.failure ??= this.noAnswer();
+    this.noteContact(answers > 0);
     if (answers > 0) this.#silentRounds = 0;
     else if (suspect === undefined) this.#silentRounds = Math.min(this.#silentRounds + 1, 4);
     return answers > 0;
   }
 
-  #noteSeed(address: string, { node, leader, term }: ServerList): void {
-    if (!this.#advertised().includes(address) && this.#parts.seeds.includes(address))
-      this.liveness.hear(address, { term, node: node?.id });
+  #noteSeed(address: string, { node, leader }: ServerList): void {
+    if (!this.#advertised.includes(address) && this.#parts.seeds.includes(address))
+      this.liveness.hear(address, { term: undefined, node: node?.id });
     if (this.#parts.discovery) return;
     if (node !== undefined && node.id === leader?.id) this.#leadingSeed = address;
     else if (this.#leadingSeed === address) this.#leadingSeed = undefined;
@@ -610,7 +541,7 @@ export class Servers {
 
   #someToAsk(suspect: string | undefined): string[] {
     const others = this.othersThan(suspect ?? "");
-    const left = others.length > 0 ? others : this.addresses();
+    const left = [...(others.length > 0 ? others : this.addresses())];
     const asked: string[] = [];
     while (asked.length < askedMax && left.length > 0) {
       const chosen = this.#oneOf(left);
@@ -627,14 +558,14 @@ export class Servers {
    * @returns True if the status names a leader that isn't the suspect.
    */
   take(list: ServerList, suspect?: string): boolean {
-    this.#refreshedMs = this.#parts.clock.now();
+    this.#refreshedMs = this.clock.now();
     this.position.hear(list.clusterId, list.position);
     const newest = this.#newest?.clusterId === list.clusterId ? this.#newest : undefined;
     if (newest !== undefined && list.term < newest.term) return false;
     const dialable = list.members.filter((member) => isAddress(member.rpcAddr));
     const isNewer = list.term !== newest?.term || list.commitIndex >= newest.commitIndex;
     if (isNewer && dialable.length > 0) {
-      const known = this.#advertised();
+      const known = this.#advertised;
       this.#newest = list;
       this.#members = dialable
         .slice(0, membersMax)
@@ -642,19 +573,18 @@ export class Servers {
           const isLeader = id === list.leader?.id;
           return { id, name, rpcAddr, httpAddr, voter, isLeader };
         });
+      if (this.#parts.discovery) this.#advertised = this.#members.map(({ rpcAddr }) => rpcAddr);
       const standbys = dialable.filter(({ isStandby }) => isStandby === true);
       this.#standbys = new Map(standbys.map(({ rpcAddr, id }) => [rpcAddr, id]));
-      const addresses = new Set([...this.#advertised(), ...this.#parts.seeds]);
+      const addresses = new Set([...this.#advertised, ...this.#parts.seeds]);
       this.#verifyNew(known);
-      for (const address of [...this.#failing.keys(), ...this.#unverified]) {
-        if (!addresses.has(address)) this.succeeded(address);
-      }
-      this.latencies.keepOnly(addresses);
+      this.health.keepOnly(addresses);
       this.#parts.onMembers(addresses);
     }
     const leader = dialable.find(({ id }) => id === list.leader?.id)?.rpcAddr;
+    if (leader !== undefined) this.health.term = list.term;
     if (leader === undefined || (leader === suspect && this.#leader === suspect)) return false;
-    this.#setLeader(leader);
+    this.learnLeader(leader);
     return true;
   }
 }

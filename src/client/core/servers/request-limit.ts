@@ -6,17 +6,24 @@
  * Requests of one kind, such as the reads of one log, may hold at most twice as many places as are
  * free. So those that wait for a slow bucket always leave places for other kinds.
  *
+ * A browser queues the requests beyond its six connections, and the client would take that wait for
+ * a silent server. So there, all reads of keys are one kind, which has six places.
+ *
  * Invariants: requests of one kind start in order, and the kinds take turns.
  */
-import { onAbort } from "../../common/abort.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Outcome } from "../../common/errors.js";
+import { onAbort } from "../../../common/abort.js";
+import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Outcome } from "../../../common/errors.js";
 
 export const requestsMax = 384;
 
+const inBrowser = { kind: "keys", requestsMax: 6 };
+
 /** A request's method, and its path without the query. */
 export function kindOf(method: string, path: string): string {
+  const isBrowser = "document" in globalThis || "importScripts" in globalThis;
+  if (isBrowser && method === "GET" && /[?&]key=/.test(path)) return inBrowser.kind;
   return `${method} ${path.replace(/\?.*/, "")}`;
 }
 
@@ -85,6 +92,7 @@ export class RequestLimit {
   #takeIfFree(kind: string): boolean {
     const count = this.#openCounts.get(kind) ?? 0;
     if (count >= 2 * this.#freeCount) return false;
+    if (kind === inBrowser.kind && count >= inBrowser.requestsMax) return false;
     this.#openCounts.set(kind, count + 1);
     this.#freeCount -= 1;
     return true;
