@@ -118,6 +118,16 @@ function quickHost(): ts.CompilerHost {
   return host;
 }
 
+/** Both clients inherit their methods from generic classes. Programs know these types by name. */
+const aliases: readonly (readonly [RegExp, string])[] = [
+  [/TypedView<(\w+), (?:\1|(\w+)), ClientKinds>/, "TypedLog<$1, $2>"],
+  [/TypedView<(\w+), (?:\1|(\w+)), HttpKinds>/, "HttpTypedLog<$1, $2>"],
+  [/BaseAtomicOptions<CursorRecord>/, "AtomicOptions"],
+  [/BaseAtomicOptions<HttpCursorRecord>/, "HttpAtomicOptions"],
+  [/BaseTransactionOptions<CursorRecord>/, "TransactionOptions"],
+  [/BaseTransactionOptions<HttpCursorRecord>/, "HttpTransactionOptions"],
+];
+
 interface WrittenSection {
   readonly name: string;
   readonly subject: Subject;
@@ -217,6 +227,11 @@ class Sections {
       if (name === undefined || base.aliasSymbol !== undefined) return false;
       return !isOurs(name) || this.#exportsOf(name).length > 0;
     });
+    const heritage = symbol.declarations?.find(ts.isClassDeclaration)?.heritageClauses ?? [];
+    const implemented = heritage.filter(({ token }) => token === ts.SyntaxKind.ImplementsKeyword);
+    // A client is also its default log.
+    for (const one of implemented.flatMap(({ types }) => types))
+      if (one.getText().endsWith("Log")) bases.push(this.#checker.getTypeAtLocation(one));
     // Such as the type parameter in `Item & AnyJob`.
     if (type.isIntersection())
       bases.push(...type.types.filter((one) => publicMembers(one).length === 0));
@@ -357,7 +372,15 @@ class Sections {
       .replace(/;$|;(?= \})|<ArrayBufferLike>|readonly (?=\w+\??:)/g, "");
     text = text.replace(/(\?: \w+) \| undefined/g, "$1");
     if (start.endsWith("?: ")) text = text.replace(/ \| undefined$/, "");
-    const links = [...new Set(typesIn(node, this.#checker))].map((symbol) => this.#link(symbol));
+    const named = typesIn(node, this.#checker);
+    for (const [generic, alias] of aliases) {
+      const symbol = this.#sections.get(alias.replace(/<.*/, ""))?.symbol;
+      if (symbol === undefined || !generic.test(text)) continue;
+      text = text.replace(generic, alias).replace(", >", ">");
+      named.push(symbol);
+    }
+    const shown = named.filter(({ name }) => new RegExp(`\\b${name}\\b`).test(text));
+    const links = [...new Set(shown)].map((symbol) => this.#link(symbol));
     const head = `- \`${start}${text}\`${links.length > 0 ? ` (${links.join(", ")})` : ""}`;
     return comment === "" ? head : `${head}<br>\n${comment.replace(/^(?=.)/gm, "  ")}`;
   }

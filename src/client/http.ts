@@ -162,7 +162,11 @@ export interface HttpClientStatus extends ClusterStatus {
 }
 
 const positive = [1, 2 ** 31 - 1] as const;
-const ranges = { deliveryTimeoutMs: positive, readTimeoutMs: positive, appendsWaitingMax: positive };
+const ranges = {
+  deliveryTimeoutMs: positive,
+  readTimeoutMs: positive,
+  appendsWaitingMax: positive,
+};
 const clientNames = [
   ...["servers", "token", ...Object.keys(ranges)],
   ...["fetch", "clock", "random", "traceparent", "onWarning"],

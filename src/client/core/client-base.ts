@@ -71,7 +71,10 @@ export class ClientBase<K extends Kinds, Named extends Log<K>> extends Log<K> {
    * console.log((await users.read(offset)).data.name); // Ada
    * ```
    */
-  log<Input, Output>(name: string, options: logs.SchemaOptions<Input, Output>): TypedView<Input, Output, K>;
+  log<Input, Output>(
+    name: string,
+    options: logs.SchemaOptions<Input, Output>,
+  ): TypedView<Input, Output, K>;
   log<Data = unknown>(name: string, options: logs.JsonOptions): TypedView<Data, Data, K>;
   log(name: string, options?: logs.LogOptions): Named;
   log(name: string, options: logs.OpenOptions = {}): Named | TypedView<unknown, unknown, K> {

@@ -43,7 +43,7 @@ export interface LogWire<K extends Kinds> {
 
 export class Log<K extends Kinds> extends LogBase<
   K["item"],
-  K["item"] & K["cursorItem"],
+  Extract<K["cursorItem"], K["item"]>,
   RecordValue | RecordInput,
   K["streamTerms"]
 > {
@@ -95,7 +95,9 @@ export class Log<K extends Kinds> extends LogBase<
     records: readonly (RecordInput | RecordValue)[],
     options: K["batchOptions"] = noOptions,
   ): Promise<K["batchReceipt"]> {
-    return this.#with(this.#poolFor(options), (producer) => producer.produceBatch(records, options));
+    return this.#with(this.#poolFor(options), (producer) =>
+      producer.produceBatch(records, options),
+    );
   }
 
   /**
@@ -151,7 +153,12 @@ export class Log<K extends Kinds> extends LogBase<
 
   #make(role: TrackerRole, pool?: Pool): AnyAppender {
     const { order, readiness } = this.#log;
-    const tracker = new CallTracker({ role, order, readiness, shared: this.#wire.workloadOf(role) });
+    const tracker = new CallTracker({
+      role,
+      order,
+      readiness,
+      shared: this.#wire.workloadOf(role),
+    });
     return this.#log.calls.keep(this.#wire.makeProducer(tracker, pool));
   }
 
@@ -161,7 +168,7 @@ export class Log<K extends Kinds> extends LogBase<
     return this.#own === undefined ? pooled : [this.#own, ...pooled];
   }
 
-  /** Closes the producers of a deleted log, once their calls have ended. Later calls get new ones. */
+  /** Closes the producers of a deleted log, once their calls have ended. */
   async #release(): Promise<void> {
     const producers = this.#producers();
     this.#own = undefined;

@@ -56,9 +56,7 @@ export class HttpReads implements ReadSource<LineBatch> {
   /** Reads a record. @throws ProglogError; the signal's reason. */
   read(offset: number, consistency: Consistency, limits: Deadline): Promise<HttpConsumedRecord> {
     const path = dataPath(this.parts.log, `offset=${offset}&consistency=${consistency}`);
-    return this.get(path, limits, async (answer) =>
-      parseRecord(await answer.text()),
-    );
+    return this.get(path, limits, async (answer) => parseRecord(await answer.text()));
   }
 
   /** Finds where a consumer starts, and where the log ends. The end is Infinity if not fetched. */
@@ -70,9 +68,7 @@ export class HttpReads implements ReadSource<LineBatch> {
     if (typeof from === "number" && from >= 0) return { start: from, end: Infinity, logStart: 0 };
     const start = from instanceof Date ? `timestamp:${from.toISOString()}` : from;
     const path = this.#path({ from: start, limit: 1, consistency });
-    return this.get(path, limits, async (answer) =>
-      pageStartOf(await toJson(answer)),
-    );
+    return this.get(path, limits, async (answer) => pageStartOf(await toJson(answer)));
   }
 
   async startOf(range: Range): Promise<{ readonly start: number; readonly end: number }> {

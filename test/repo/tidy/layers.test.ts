@@ -2,7 +2,13 @@
 import { describe, expect, test } from "vitest";
 
 import { codeIn, rowsUnder } from "../docs/tables.js";
-import { findForbiddenImports, findCycles, findFeatureImports, layers } from "./layers.js";
+import {
+  findForbiddenImports,
+  findTransportPolicy,
+  findCycles,
+  findFeatureImports,
+  layers,
+} from "./layers.js";
 import { findOldReleases } from "./old-releases.js";
 import { filesUnder, read } from "./tree.js";
 
@@ -23,6 +29,12 @@ describe("src", () => {
 
   test("knows older releases and formats only where it reads or writes stored data", () => {
     expect(findOldReleases(files)).toEqual([]);
+  });
+
+  test("leaves pauses, timers and the choice of servers to the client's core", () => {
+    expect(findTransportPolicy(files)).toEqual([]);
+    const text = "await sleep(clock, 5); servers.readTarget([]); clock.setTimer(1, end);";
+    expect(findTransportPolicy([{ path: "src/client/fetch/a.ts", text }])).toHaveLength(3);
   });
 
   test("has no import cycles", () => {

@@ -220,6 +220,23 @@ export function findForbiddenImports(files: readonly SourceFile[]): string[] {
   return findings;
 }
 
+/** Timers that a transport may set, because they only end a wait at a timeout that it was given. */
+const givenTimeouts = ["channel.ts", "produce/batch-stream.ts", "renewing-channels.ts"];
+
+/** Returns a sentence for each pause, timer or choice of a server in a transport of the client. */
+export function findTransportPolicy(files: readonly SourceFile[]): string[] {
+  const policy = /\b(sleep|backoffMs|setTimer|setIdleTimer|(read|write)Target|passOver|failed)\(/g;
+  return files
+    .filter(({ path }) => /^src\/client\/(grpc|fetch)\//.test(path))
+    .flatMap(({ path, text }) => {
+      const mayTime = givenTimeouts.some((name) => path === `src/client/grpc/${name}`);
+      const names = Array.from(text.matchAll(policy), ([, name]) => name);
+      return names.flatMap((name) =>
+        mayTime && name === "setTimer" ? [] : `${path} calls ${name}: only the core decides that`,
+      );
+    });
+}
+
 /** A feature has a folder of its name in each module that it touches. The rest is the core. */
 function featureOf(path: string): string | undefined {
   return /\/(queues|kafka|bucket|keys|cleaning|transactions|cursors)\//.exec(path)?.[1];

@@ -43,7 +43,7 @@ export const carelessMutants: readonly Mutant[] = [
     also: [
       {
         file: "src/client/core/log-lookup.ts",
-        find: "if (signal?.aborted !== true) this.note(error);",
+        find: "if ((Object(options) as CallOptions).signal?.aborted !== true) this.note(error);",
         replace: "this.note(error);",
       },
       {

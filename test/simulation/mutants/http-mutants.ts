@@ -7,17 +7,19 @@ export const httpMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "an append whose answer was lost is stored twice",
     file: "src/client/fetch/appends.ts",
-    find: "this.#retry(answer);",
-    replace: "this.#retry(answer); batch.name = { ...batch.name, id: `${batch.name.id}x` };",
+    find: "if (!this.#stop.signal.aborted) this.#listener.answered(batch, answer);",
+    replace:
+      "if (answer instanceof Error) batch.name = { ...batch.name, id: `${batch.name.id}x` }; " +
+      "if (!this.#stop.signal.aborted) this.#listener.answered(batch, answer);",
   },
   {
     name: "http-series-takes-silence-for-a-refusal",
     rule: "R-C6",
     why: "a call is told not_applied, although its series was applied",
     family: "pipelines",
-    file: "src/client/fetch/series-request.ts",
-    find: 'throw asError(thrown, "unknown");',
-    replace: 'throw asError(thrown, "not_applied");',
+    file: "src/client/fetch/appends.ts",
+    find: 'blockedError(thrown) : asError(thrown, "unknown");',
+    replace: 'blockedError(thrown) : asError(thrown, "not_applied");',
     needs: ({ model, link }) => model?.httpRate === 1 && link.lossRate > 0,
   },
   {

@@ -14,7 +14,7 @@ export const livenessMutants: readonly Mutant[] = [
     family: "burst",
     why: "the nodes spend their time on calls that time out",
     file: "src/client/core/overload/throttle.ts",
-    find: "if (!isBusy(this.#parts)) this.#limit = Infinity;",
+    find: "if (nowMs - this.#parts.health.busyAtMs >= busyMemoryMs) this.#limit = Infinity;",
     replace: "this.#limit = Infinity;",
   },
   {
@@ -22,9 +22,11 @@ export const livenessMutants: readonly Mutant[] = [
     rule: "R-Q8",
     family: "burst",
     why: "calls fail as overloaded on a long link, or after an outage",
-    file: "src/client/core/overload/answer-times.ts",
-    find: "const latencyMs = nowMs - sentMs;",
-    replace: "const latencyMs = nowMs - sentMs; if (latencyMs > 200) this.noteBusy(server);",
+    file: "src/client/core/retries.ts",
+    find: "route.note(server, undefined, nowMs - sentMs);",
+    replace:
+      "route.note(server, undefined, nowMs - sentMs); " +
+      "if (isQuick(rules) && nowMs - sentMs > 200) route.health?.noteBusy(server);",
   },
   {
     name: "worker-ignores-tenants",

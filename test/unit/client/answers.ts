@@ -38,7 +38,10 @@ export function callsOf(clock: Clock, answers: Answers, more: Partial<CallsParts
   return new Calls({
     ...{ clock, random: randomFrom(1), readTimeoutMs: 1000, deliveryTimeoutMs: 5000 },
     // An endless pause ends a call.
-    servers: serversOf(clock, { isPinged: false, random: { ...randomFrom(1), next: () => Infinity } }),
+    servers: serversOf(clock, {
+      isPinged: false,
+      random: { ...randomFrom(1), next: () => Infinity },
+    }),
     transport: {
       call: async (_, ...asked) => call(...asked),
       findLog: async () => Promise.resolve({ id: 1, partitions: 1 }),

@@ -29,11 +29,11 @@ export interface Encoding<Call> {
   /** Checks the fields of a record that the program has made. @throws ProglogError */
   checkInput(record: RecordInput): RecordInput;
   /** @throws ProglogError */
-  callOf(records: readonly RecordInput[], options: Options, hasMove: boolean): Call;
+  readonly callOf: (records: readonly RecordInput[], options: Options, hasMove: boolean) => Call;
   /** Returns the function that makes the result of `produce`. */
   receiptOf(options: Options): (receipt: BatchReceipt) => object;
   /** @throws ProglogError `invalid-request` for anything but a job or a cursor's record. */
-  loopOf(after: object): AfterLoop;
+  readonly loopOf: (after: object) => AfterLoop;
 }
 
 export type AppenderParts<Call extends AppendCall> = Encoding<Call> &

@@ -50,7 +50,7 @@ export interface SenderParts<Call extends AppendCall> {
   connect(address: string, listener: ConnectionListener<Call>, acceptMs: number): Connection<Call>;
   /** Calls `run` once this turn's calls are queued. @param isAlone No others are expected. */
   schedule(run: () => void, isAlone: boolean): void;
-  /** How long an idle connection stays open. With 0, nothing remains once all calls have settled. */
+  /** How long an idle connection stays open. With 0, no timer outlasts the calls either. */
   readonly idleMs: number;
   /** True while `ready()` makes the program wait. */
   isBlocking(): boolean;
@@ -143,8 +143,11 @@ export class Sender<Call extends AppendCall> implements AppendTransport {
     if (this.#isClosed || this.#hasSeries) return;
     this.#batches.prune();
     if (this.#sent.size > 0) this.#withdraw();
-    if (this.#isIdle) return this.#restLater();
-    if (this.#pause !== undefined) return;
+    if (this.#isIdle) this.#restLater();
+    else if (this.#pause === undefined) this.#send();
+  }
+
+  #send(): void {
     const { choice } = this.#servers;
     // Leaving a connection with batches in flight would make their outcome unknown.
     const isOutdated = this.#sent.size === 0 && this.#connection?.isOutdated === true;
@@ -173,7 +176,7 @@ export class Sender<Call extends AppendCall> implements AppendTransport {
 
   #restLater(): void {
     const { idleMs } = this.#parts;
-    if (idleMs === 0) return this.rest();
+    if (idleMs === 0) this.rest();
     if (this.#idle !== undefined || this.#connection === undefined) return;
     this.#wasUsed = false;
     this.#idle = this.#clock.setTimer(idleMs, () => {
@@ -240,7 +243,9 @@ export class Sender<Call extends AppendCall> implements AppendTransport {
 
   async #sendSeries(connection: Connection<Call>, batches: readonly Batch<Call>[]): Promise<void> {
     this.#hasSeries = true;
-    const answer = await connection.sendSeries(batches).catch(ProglogError.from);
+    const answer = await connection
+      .sendSeries(batches)
+      .catch((error: unknown) => ProglogError.from(error));
     this.#hasSeries = false;
     this.#batches.seriesEnded(batches, answer);
     if (!(answer instanceof ProglogError)) {
@@ -298,16 +303,17 @@ export class Sender<Call extends AppendCall> implements AppendTransport {
   #end(address: string, error: ProglogError, isUntaken: boolean): void {
     const sent = [...this.#sent].filter(({ state }) => state !== "done");
     this.#drop(isUntaken);
-    if (error.code === "unauthenticated" || error.code === "permission-denied")
-      return this.#refuseAll(error);
     // In a chain, it's unclear which batch was too large. Retrying them one by one will show that.
     if (error.code === "record-too-large" && sent.every(({ isChained }) => isChained !== true)) {
       for (const batch of sent) this.#failed(batch, error);
-      return this.wake();
+      this.wake();
+    } else if (error.code === "unauthenticated" || error.code === "permission-denied") {
+      this.#refuseAll(error);
+    } else {
+      // The node takes no more streams.
+      if (isPressure(error)) this.#servers.failed(address, error);
+      this.#retry(error, address);
     }
-    // The node takes no more streams.
-    if (isPressure(error)) this.#servers.failed(address, error);
-    this.#retry(error, address);
   }
 
   /** Chooses the time of the next try. A node that is only under pressure keeps its connection. */
@@ -320,11 +326,12 @@ export class Sender<Call extends AppendCall> implements AppendTransport {
     if (!isPressure(error)) this.#drop();
     const hintMs = isPressure(error) ? Math.min(hintMsMax, (error.retryAfterMs ?? 0) / 2) : 0;
     const pauseMs = Math.max(address ? hintMs : 1, this.#route.pauseMs(this.#failures++));
-    if (pauseMs === 0) return this.wake();
-    this.#pause ??= this.#clock.setTimer(Math.ceil(pauseMs), () => {
+    const resume = (): void => {
       this.#pause = undefined;
       this.#pump();
-    });
+    };
+    if (pauseMs === 0) this.wake();
+    else this.#pause ??= this.#clock.setTimer(Math.ceil(pauseMs), resume);
   }
 
   #refuseAll(error: ProglogError): void {

@@ -190,15 +190,16 @@ export class LivenessProbe {
       const { nextMs = -Infinity } = this.#rounds.get(health.of(request.server)) ?? {};
       const dueMs = checked.sinceMs + request.patienceMs;
       if (clock.now() + 1 >= dueMs) this.overdue.add(request);
-      if (clock.now() + 1 < Math.max(dueMs, nextMs)) return checkAt(Math.max(dueMs, nextMs));
-      const joined = (round = this.#join(request.server));
-      await joined.ended;
+      const atMs = Math.max(dueMs, nextMs);
+      const joined = (round = clock.now() + 1 < atMs ? undefined : this.#join(request.server));
+      if (joined !== undefined) await joined.ended;
       if (wait !== checked) return;
       round = undefined;
-      if (!this.#isLost(request, checked, joined)) return checkAt(joined.nextMs);
-      checked.limitMs = 0;
-      close();
-      giveUp();
+      if (joined !== undefined && this.#isLost(request, checked, joined)) {
+        checked.limitMs = 0;
+        close();
+        giveUp();
+      } else checkAt(joined?.nextMs ?? atMs);
     };
     const end = (): void => {
       if (wait === undefined) return;
@@ -247,7 +248,7 @@ export class LivenessProbe {
   /** Sends a request with a signal that aborts with `lateError()` if the request is given up. */
   async guard<T>(
     request: WatchedRequest,
-    { signal, lateError }: { readonly signal?: AbortSignal | undefined; lateError(): Error },
+    { signal, lateError }: { readonly signal?: AbortSignal | undefined; lateError: () => Error },
     send: (signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
     signal?.throwIfAborted();
@@ -327,7 +328,8 @@ export class LivenessProbe {
       last.waitingCount += 1;
       return last;
     }
-    const overdueSinceMs = last && startMs < last.nextMs + overdueMs ? last.overdueSinceMs : startMs;
+    const overdueSinceMs =
+      last && startMs < last.nextMs + overdueMs ? last.overdueSinceMs : startMs;
     const unwanted = new AbortController();
     const ended = this.#runRound(server, unwanted.signal).then(() => {
       const share = this.#parts.isPinged ? pauses.pingedShare : pauses.share;

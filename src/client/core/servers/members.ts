@@ -288,7 +288,10 @@ export class Members extends Servers {
     return fit.splice((this.#turn += 1) % Math.max(1, fit.length), 1);
   }
 
-  override prepare(limits: Deadline, need: "anyone" | "leader" | "news"): Promise<void> | undefined {
+  override prepare(
+    limits: Deadline,
+    need: "anyone" | "leader" | "news",
+  ): Promise<void> | undefined {
     if (need === "anyone" ? this.#members.length > 0 : this.#knowsTarget(need === "news")) {
       if (need === "anyone" && this.isStale) void this.refresh();
       return super.prepare(limits, need);

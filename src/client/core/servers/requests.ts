@@ -81,12 +81,17 @@ export class Requests {
     const request = new AbortController();
     const forget = forwardAbort([signal], request);
     const giveUp = (): void => {
-      if (this.#tokens?.isAwaited === true) return request.abort(lateToken({ outcome: null }));
+      if (this.#tokens?.isAwaited === true) request.abort(lateToken({ outcome: null }));
+      if (request.signal.aborted) return;
       if (this.#link !== "full") this.#link = linkIfLate ?? this.#link;
       if (this.#link === "full") health.noteBusy(server);
       request.abort(silent(server));
     };
-    const timer = setIdleTimer(clock, { timeoutMs, deadlineMs, receivedBytes: () => bytes }, giveUp);
+    const timer = setIdleTimer(
+      clock,
+      { timeoutMs, deadlineMs, receivedBytes: () => bytes },
+      giveUp,
+    );
     const watch = liveness.watch({ server, kind, patienceMs: patienceMs ?? 0, heldMs }, giveUp);
     if (patienceMs !== undefined) watch.begin();
     const onAnswer = (): void => {
@@ -111,5 +116,5 @@ export class Requests {
   }
 }
 
-/** The reason for ending a request. A new error, with its stack, would cost more than the request. */
+/** The reason for ending a request. A new error would cost more than the request. */
 export const requestEnded = new ProglogError("unavailable", "The request has ended.");

@@ -31,9 +31,9 @@ const backoff = { baseMs: 50, maxMs: 1000, quickTries: 12 };
 const appendMaxMs = 400;
 /** But each of its tries may carry megabytes. */
 const appendPressure = { baseMs: 200, maxMs: 2000 };
-/** If a node names another leader, the client goes there at once, up to this many times in a row. */
+/** If a node names another leader, the client goes there at once, this often in a row. */
 const promptTries = 3;
-/** A node that may be cut off from the leader is avoided for longer than it takes to ask who leads. */
+/** A node that may be cut off from the leader is avoided until the client knows who leads. */
 const silentRelayMs = 1000;
 /** How requests fail while a leader is replaced. After other errors, the pause doubles at once. */
 const failoverCodes: ReadonlySet<ErrorCode | undefined> = new Set([
@@ -179,8 +179,14 @@ export function overlapping<T>(
         }
       };
       let timer = clock.setTimer(Math.ceil(patienceMs), check);
-      const succeed = (answer: T): void => (timer.cancel(), resolve(answer));
-      asking.then(succeed, (error: Error) => (timer.cancel(), reject(error)));
+      const succeed = (answer: T): void => {
+        timer.cancel();
+        resolve(answer);
+      };
+      asking.then(succeed, (error: unknown) => {
+        timer.cancel();
+        reject(error);
+      });
       for (const earlier of late) earlier.then(succeed, () => undefined);
     });
 }

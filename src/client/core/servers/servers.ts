@@ -145,7 +145,7 @@ export class Servers {
     return this.isDoubtful(address, failedCount) ? ranks.doubtful : ranks.fit;
   }
 
-  /** A node that its peers can't reach still answers probes. It comes last until it serves a call. */
+  /** A node that its peers can't reach still answers probes. It comes last until it serves again. */
   isDoubtful(_address: string, failedCount: number): boolean {
     return failedCount > 0;
   }
@@ -259,7 +259,11 @@ export class Servers {
     if (this.#parts.tokens?.isAwaited === true) return lateToken(options);
     const where = this.addresses().map((address) => withoutUrlSecrets(address));
     const why = this.silence === undefined ? "" : ` ${this.silence}`;
-    return new ProglogError("unavailable", `No node answers at ${where.join(", ")}.${why}`, options);
+    return new ProglogError(
+      "unavailable",
+      `No node answers at ${where.join(", ")}.${why}`,
+      options,
+    );
   }
 
   /** Ends the votes and the probes. */

@@ -8,6 +8,7 @@ import { SmallMap } from "../../../common/small-map.js";
 import { fromProduceError } from "../../../wire/described-error.js";
 import type { BatchResponse } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
+import type { BatchReceipt } from "../../core/appends/append-call.js";
 import type { Connection, ConnectionListener } from "../../core/appends/sender.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import { copiesMs } from "../../core/producer-pool.js";
@@ -49,7 +50,8 @@ export class StreamConnection implements Connection<ProduceCall>, StreamListener
   readonly #watch: Watch;
   /** The batches without an answer, by the id of their message. */
   readonly #sent = new SmallMap<number, ProduceBatch>();
-  #series: { readonly batches: readonly ProduceBatch[]; readonly stop: AbortController } | undefined;
+  #series:
+    { readonly batches: readonly ProduceBatch[]; readonly stop: AbortController } | undefined;
   #canChain = false;
   #needsNewToken = false;
 
@@ -152,23 +154,25 @@ export class StreamConnection implements Connection<ProduceCall>, StreamListener
     const batch = this.#sent.get(Number(response.id));
     if (batch === undefined) return;
     this.#forget(Number(response.id));
-    if ("error" in response) return this.#refused(batch, fromProduceError(response.error));
-    // The client never asks for an answer before the commit.
-    if ("isCommitted" in response) return this.#listener.answered(batch, lateAppend(this.address));
-    if (batch.isChained !== undefined) this.#canChain = response.canChain === true;
-    const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
-    this.#listener.answered(batch, { offset, count, timestampMs, duplicate });
+    this.#listener.answered(batch, this.#resultOf(batch, response));
   }
 
-  #refused(batch: ProduceBatch, error: ProglogError): void {
+  #resultOf(batch: ProduceBatch, response: BatchResponse): BatchReceipt | ProglogError | "again" {
+    // The client never asks for an answer before the commit.
+    if ("isCommitted" in response) return lateAppend(this.address);
+    if (!("error" in response)) {
+      if (batch.isChained !== undefined) this.#canChain = response.canChain === true;
+      const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
+      return { offset, count, timestampMs, duplicate };
+    }
+    const error = fromProduceError(response.error);
     const isDenied = error.code === "permission-denied" && batch.isChained !== true;
-    if (!isDenied || this.#tokenEpoch === undefined || denied.has(batch) || batch.state === "done")
-      return this.#listener.answered(batch, error);
+    if (!isDenied || this.#tokenEpoch === undefined || denied.has(batch)) return error;
     denied.add(batch);
     batch.delivery.ended(error.outcome);
     this.#parts.nodes.tokens?.denied(this.#tokenEpoch);
-    this.#needsNewToken = this.#parts.nodes.tokens?.epoch !== this.#tokenEpoch;
-    this.#listener.answered(batch, "again");
+    this.#needsNewToken = true;
+    return "again";
   }
 
   ended(error: ProglogError, isUntaken: boolean): void {

@@ -6,11 +6,12 @@ import { refusal } from "../grpc/fake-cluster.js";
 
 /** Searches for a reader without pings, whose stream is at the server `own`. */
 async function search(others: string[], holds: (server: string) => boolean | undefined) {
-  const servers = { othersThan: () => others, liveness: { turnsAt: () => [] }, lookBehind: () => 0 };
-  const finder = new RecordFinder(
-    { parts: { servers }, holds } as never,
-    {} as never,
-  );
+  const servers = {
+    othersThan: () => others,
+    liveness: { turnsAt: () => [] },
+    lookBehind: () => 0,
+  };
+  const finder = new RecordFinder({ parts: { servers }, holds } as never, {} as never);
   return finder.betterThan("own", 7, new AbortController().signal);
 }
 

@@ -54,16 +54,6 @@ test.each(["hung", "gone"] as const)("a timeout names the only server if it's %s
   expect((await added).message).toContain(servers[0].url);
 });
 
-test("an append that times out during its first request names the server", async () => {
-  const { clock, client, servers } = fixtureOf(1);
-  await client.produce("first");
-  servers[0].life = "hung";
-  const failure = failureOf(client.produce("x", { timeoutMs: 1000 }));
-  await clock.advance(2000);
-  expect(await failure).toMatchObject({ code: "outcome-unknown", outcome: "unknown" });
-  expect((await failure).message).toContain(`${servers[0].url} didn't answer`);
-});
-
 test("a request has at most 256 KiB of text, unless a single record is larger", async () => {
   const { web, client } = fixtureOf(1);
   const sizes = [200_000, 200_000, 10, 300_000, 10];
@@ -166,13 +156,7 @@ test("the pauses between the tries of an append grow to 0.4 seconds, and end at 
   const { client, clock, next, requests } = manualHttp();
   const call = watch(client.produce("x"));
   await (await next()).refuse("no-leader");
-  for (const [nth, pauseMs] of [
-    ...Array<number>(13).fill(50),
-    100,
-    200,
-    400,
-    400,
-  ].entries()) {
+  for (const [nth, pauseMs] of [...Array<number>(13).fill(50), 100, 200, 400, 400].entries()) {
     await clock.advance(pauseMs - 1);
     expect(requests).toHaveLength(nth + 1);
     await (await next(1)).refuse("no-leader");

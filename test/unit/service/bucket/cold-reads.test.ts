@@ -56,6 +56,19 @@ describe("an index by key", () => {
     expect(await world.read(undefined, { match: { key: "b" } })).toEqual(withKey(world, "b"));
   });
 
+  test("answers a key's read at once if it needs the bucket, and a consumer continues", async () => {
+    const world = await startCold({ keys: true });
+    await fillKeys(world);
+    await world.restart();
+    const log = world.cluster.client().log("users");
+    const resume = world.hang();
+    const answer = await world.call("readKey", { key: "b", log: world.id });
+    expect([answer, world.gets()]).toEqual([{ batches: [], isWhole: false }, []]);
+    resume();
+    const { records } = await log.stream("b").read();
+    expect(records.map(({ offset }) => offset)).toEqual(ofB);
+  });
+
   test("reads an object once if its notes are missing or damaged", async () => {
     const world = await startCold();
     await world.fill(7, "x");

@@ -10,15 +10,18 @@ function start() {
     servers: ["http://a.test"],
     fetch: async (url) => {
       const { pathname, searchParams } = new URL(url as string);
-      if (!searchParams.has("key"))
-        return Response.json({}, { headers: { "x-proglog-log": "1" } });
+      if (!searchParams.has("key")) return Response.json({}, { headers: { "x-proglog-log": "1" } });
       paths.push(pathname);
       return new Promise<never>(() => undefined);
     },
   });
   const read = (name: string, count: number, timeoutMs = 900) =>
     Array.from({ length: count }, async (_, nth) =>
-      client.log(name).stream(`k${nth}`).last({ timeoutMs }).catch((error: unknown) => error),
+      client
+        .log(name)
+        .stream(`k${nth}`)
+        .last({ timeoutMs })
+        .catch((error: unknown) => error),
     );
   return { clock, read, paths };
 }
@@ -32,7 +35,10 @@ test("in a browser, all logs share six reads, and further ones wait until their 
   const waiting = read("b", 2, 300);
   await clock.advance(400);
   expect(paths).toHaveLength(6);
-  expect(await Promise.all(waiting)).toMatchObject([{ code: "unavailable" }, { code: "unavailable" }]);
+  expect(await Promise.all(waiting)).toMatchObject([
+    { code: "unavailable" },
+    { code: "unavailable" },
+  ]);
 });
 
 test("elsewhere, slow reads have a bound, and delay no other log", async () => {

@@ -7,7 +7,7 @@ import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
 import { manualClock, randomFrom } from "../../storage/simulated.js";
-import { statusOf } from "./fake-cluster.js";
+import { statusOf } from "../grpc/fake-cluster.js";
 
 const member = { id: "1", name: "n1", rpcAddr: "a:1", httpAddr: "a:2", voter: true };
 const status = statusOf([{ ...member, isLeader: true }]);
