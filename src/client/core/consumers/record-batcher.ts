@@ -8,6 +8,16 @@ import type { Clock, Timer } from "../../../common/clock.js";
 
 /** A batch ends with the record that brings it to this size. */
 const batchBytesMax = 4 * 1024 * 1024;
+/** How long a batch waits for the rest of a share's backlog, which is already on its way. */
+const backlogMs = 100;
+
+/** What a batcher needs to know if its consumer is one of a group. */
+export interface BatchedShare {
+  /** Where the log ended when the share was taken. */
+  readonly backlogEnd: number;
+  /** The batcher sets this. It makes the collected records due, and is false if there are none. */
+  flush?: () => boolean;
+}
 
 interface BatcherOptions {
   readonly clock: Clock;
@@ -18,8 +28,9 @@ interface BatcherOptions {
   readonly onProgress: (offset: number) => void;
 }
 
-export class RecordBatcher<Item extends object> {
+export class RecordBatcher<Item extends { readonly offset: number }> {
   readonly #options: BatcherOptions;
+  readonly #backlogEnd: number;
   #batch: Item[] = [];
   #bytes = 0;
   /** True once the batch is ready to be yielded. */
@@ -32,8 +43,10 @@ export class RecordBatcher<Item extends object> {
   /** The reader waits until the program has taken the batch, or has handled it. */
   #reader: { readonly until: "taken" | "handled"; readonly wake: () => void } | undefined;
 
-  constructor(options: BatcherOptions) {
+  constructor(options: BatcherOptions, share?: BatchedShare) {
     this.#options = options;
+    this.#backlogEnd = share?.backlogEnd ?? 0;
+    if (share !== undefined) share.flush = () => this.#endBatch();
     options.signal.addEventListener("abort", () => this.#reader?.wake(), { once: true });
   }
 
@@ -45,7 +58,9 @@ export class RecordBatcher<Item extends object> {
         this.#bytes += sizeOf(record);
         const count = this.#batch.push(record);
         if (count === this.#options.max || this.#bytes >= batchBytesMax) await this.until("taken");
-        else if (count === 1) this.#endLater();
+        else if (record.offset + 1 === this.#backlogEnd) this.#endLater(0);
+        else if (count === 1)
+          this.#endLater(record.offset < this.#backlogEnd ? backlogMs : this.#options.waitMs);
       }
       this.#end = {};
     } catch (error) {
@@ -57,6 +72,8 @@ export class RecordBatcher<Item extends object> {
   /** Notes that there is no further record before an offset. */
   pass(offset: number): void {
     this.#progress = offset;
+    const firstOffset = this.#batch[0]?.offset ?? Infinity;
+    if (firstOffset < this.#backlogEnd && offset >= this.#backlogEnd) this.#endLater(0);
     this.#wakeProgram?.();
   }
 
@@ -69,8 +86,8 @@ export class RecordBatcher<Item extends object> {
     signal.throwIfAborted();
   }
 
-  #endLater(): void {
-    const { clock, waitMs } = this.#options;
+  #endLater(waitMs: number): void {
+    const { clock } = this.#options;
     const list = this.#batch;
     const end = (): void => {
       if (this.#batch === list) this.#endBatch();
@@ -79,10 +96,11 @@ export class RecordBatcher<Item extends object> {
     else this.#timer = clock.setTimer(waitMs, end);
   }
 
-  #endBatch(): void {
+  #endBatch(): boolean {
     this.#timer?.cancel();
     this.#isDue = this.#batch.length > 0;
     this.#wakeProgram?.();
+    return this.#isDue;
   }
 
   /** Returns the next batch, or undefined at the end. @throws the consumer's error. */

@@ -18,6 +18,7 @@ export interface CursorParts {
   /** The full holder name, if the program has chosen one. */
   readonly holder?: string | undefined;
   readonly leaseMs?: number | undefined;
+  readonly onHandover?: (() => unknown) | undefined;
   /** Returns the offset at which a missing cursor is created. Default: the oldest record. */
   readonly findStart?: ((limits: Deadline) => Promise<number>) | undefined;
   /** Reads a record of the log, with retries. */
