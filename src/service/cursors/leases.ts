@@ -10,9 +10,9 @@ import { claimLeaseMs } from "../../common/api/log-description.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Replica } from "../../replica/replica.js";
-import { shortShares } from "../../state-machine/cursors/shares.js";
 import type { CursorChange } from "../../state-machine/cursors/table.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
+import { LateShares } from "./late-shares.js";
 
 /** How often a leader checks for expired leases. */
 const checkIntervalMs = 1000;
@@ -41,9 +41,9 @@ export class Leases {
   readonly #defaultMs: number;
   /** When each lease ends, by `keyOf`. Only the leader fills this map. */
   readonly #deadlines = new Map<string, number>();
-  /** The shares that left free shards waiting at the previous check, by `keyOf`. */
-  #short = new Set<string>();
-  #shortCheckedMs = -Infinity;
+  /** By the number of a shared cursor. */
+  #late = new Map<number, LateShares>();
+  #lateCheckedMs = -Infinity;
   #leadsSinceMs: number | undefined;
   #timer: Timer | undefined;
   /** When the timer should fire, and how late it has been in all. */
@@ -121,7 +121,7 @@ export class Leases {
 
   #lead(signal: AbortSignal): void {
     this.#deadlines.clear();
-    this.#short.clear();
+    this.#late.clear();
     this.#leadsSinceMs = this.#now();
     signal.addEventListener("abort", () => {
       this.#timer?.cancel();
@@ -147,14 +147,19 @@ export class Leases {
   /** Free shards must not wait for a consumer that hangs or has crashed. */
   #passOverLate(): void {
     const nowMs = this.#now();
-    if (nowMs - this.#shortCheckedMs < checkIntervalMs) return;
-    this.#shortCheckedMs = nowMs;
-    const short = this.#replica.state.cursors
-      .rows("held")
-      .flatMap((row) => shortShares(row).map((share) => ({ ...share, cursor: row.cursor })));
-    for (const { cursor, epoch, consumer } of short.filter((one) => this.#short.has(keyOf(one))))
-      void this.#propose({ type: "late", cursor, epoch, consumer });
-    this.#short = new Set(short.map(keyOf));
+    if (nowMs - this.#lateCheckedMs < checkIntervalMs) return;
+    this.#lateCheckedMs = nowMs;
+    const { state, logs } = this.#replica;
+    const before = this.#late;
+    this.#late = new Map();
+    for (const row of state.cursors.rows("held")) {
+      const { cursor, log, shares } = row;
+      if (shares === undefined || !logs.has(log)) continue;
+      const late = before.get(cursor) ?? new LateShares();
+      this.#late.set(cursor, late);
+      for (const { epoch, consumer } of late.check(row, logs.boundsOf(log).endOffset))
+        void this.#propose({ type: "late", cursor, epoch, consumer });
+    }
   }
 
   async #propose(change: CursorChange): Promise<void> {

@@ -56,12 +56,6 @@ export function shortShares({ shares = [] }: CursorRow): ShareRow[] {
   return shares.filter(({ shards }, nth) => shards.length < (quotas[nth] ?? 0));
 }
 
-/** True if a trade would give this share's consumer its whole quota. */
-export function isQuotaFree({ shares = [] }: CursorRow, share: ShareRow): boolean {
-  const quota = quotasOf(shares)[shares.indexOf(share)] ?? 0;
-  return share.shards.length + shardCount - countIn(shares) >= quota;
-}
-
 /** True if the consumer should trade this share. */
 export function isOutdated(row: CursorRow, share: ShareRow): boolean {
   const { shares = [] } = row;

@@ -23,8 +23,8 @@ interface MemberOptions extends BatchesOptions {
   readonly finish?: (batch: CursorRecord[]) => Promise<unknown> | undefined;
 }
 
-export async function groupWorld(settings: LogSettings = {}, nodes = 1) {
-  const cluster = await TestCluster.start({ nodes, seed: 1 });
+export async function groupWorld(settings: LogSettings = {}, nodes = 1, options = {}) {
+  const cluster = await TestCluster.start({ nodes, seed: 1, options });
   const members: Member[] = [];
   onTestFinished(async () => cluster.close());
   const admin = cluster.client();
