@@ -24,6 +24,7 @@ import { Invariants } from "./invariants.js";
 import { LateAnswers } from "./late-answers.js";
 import { endure } from "./liveness/lasting-faults.js";
 import { LogInvariants } from "./log-invariants.js";
+import { deployMsOf } from "./model/groups/plan.js";
 import { Model } from "./model/model.js";
 import { valueOf } from "./model/removal/names.js";
 import { ObservedLog } from "./observed-log.js";
@@ -600,7 +601,7 @@ class Run {
 
   async #serveModel(model: Model, cluster: { readonly isWhole: boolean }): Promise<void> {
     const { simulation } = this.#world;
-    const deadlineMs = simulation.nowMs + restMs;
+    const deadlineMs = simulation.nowMs + restMs + deployMsOf(model.plan.group);
     let isDone = false;
     this.#watch(
       model.serve(cluster).then(() => {

@@ -1,10 +1,15 @@
 /** Planted bugs in shared cursors (ADR-0123). */
+import type { DeployPlan } from "../model/groups/plan.js";
 import type { Plan } from "../plan.js";
 import type { Mutant } from "./mutant.js";
 
 const rules = "src/state-machine/cursors/shares.ts";
 const consumer = "src/client/core/cursors/shared-cursor.ts";
 const isMoved = ({ model }: Plan): boolean => model?.group?.isMoved === true;
+const deploys =
+  (isWanted: (deploy: DeployPlan) => boolean) =>
+  ({ model }: Plan): boolean =>
+    model?.group?.deploy !== undefined && isWanted(model.group.deploy);
 
 export const groupMutants: readonly Mutant[] = [
   {
@@ -63,5 +68,50 @@ export const groupMutants: readonly Mutant[] = [
     file: "src/state-machine/cursors/table.ts",
     find: "if (shares !== undefined) return isOfAll && epoch === 0;",
     replace: "if (shares !== undefined) return true;",
+  },
+  {
+    name: "group-takes-busy-consumers-for-late",
+    needs: deploys(({ batchMs, consumerCount }) => batchMs > 5000 && consumerCount > 1),
+    rule: "R-L22",
+    why: "a group with slow batches never settles after a deploy",
+    file: "src/service/cursors/late-shares.ts",
+    find: "> 2 * groupLongest;",
+    replace: "> 0;",
+  },
+  {
+    name: "group-waits-for-a-consumer-that-hangs",
+    needs: deploys(({ hasHang, consumerCount }) => hasHang && consumerCount > 1),
+    rule: "R-L22",
+    why: "the keys of a consumer that has left stay unread",
+    file: "src/service/cursors/late-shares.ts",
+    find: "> 2 * groupLongest;",
+    replace: "> Infinity;",
+  },
+  {
+    name: "group-collects-its-backlog-again",
+    needs: deploys(({ batchMs, waitMs }) => batchMs < 1000 && waitMs > 10_000),
+    rule: "R-L22",
+    why: "a record waits for waitMs once more at each consumer that inherits it",
+    file: consumer,
+    find: "const backlogEnd = share.offset + share.lag;",
+    replace: "const backlogEnd = 0;",
+  },
+  {
+    name: "group-gives-lagging-commits-a-fixed-time",
+    needs: deploys(({ batchMs }) => batchMs > 10_000),
+    rule: "R-L22",
+    why: "a rebalance fails the commits of a slow stream",
+    file: "src/client/core/cursors/commit-pace.ts",
+    find: "this.#isLagging ? this.#patienceMs : 0",
+    replace: "0",
+  },
+  {
+    name: "group-leaves-before-onhandover-has-ended",
+    needs: deploys(({ batchMs }) => batchMs > 100),
+    rule: "R-L22",
+    why: "a consumer's keys move while it flushes their records",
+    file: consumer,
+    find: "await this.#parts.onHandover?.();",
+    replace: "void this.#parts.onHandover?.();",
   },
 ];

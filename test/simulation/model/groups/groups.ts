@@ -1,11 +1,12 @@
 /**
  * Consumers that share a cursor. They join, leave, freeze and crash, while records arrive and an
- * operator moves the group. history.ts has the checks.
+ * operator moves the group. history.ts has the checks, and deploy.ts those of waits.
  */
 import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { Feature, Scene } from "../feature.js";
 import type { Program } from "../program.js";
+import { Deploy } from "./deploy.js";
 import { GroupHistory } from "./history.js";
 import type { GroupPlan } from "./plan.js";
 
@@ -28,7 +29,7 @@ export function groups(scene: Scene, plan: GroupPlan): Feature {
       ...(plan.isMoved && { move: { weight: 1, isEssential: true, run: move } }),
     },
     prepare: async (program) => group.create(program),
-    finish: async (program) => group.drain(program),
+    finish: async (program) => (await group.drain(program)) ?? group.deploy(program),
     judge: () => group.judge(),
   };
 }
@@ -39,6 +40,7 @@ class Group {
   readonly #history: GroupHistory;
   /** Where the input ended when the group had no lag. */
   #drainedOffset = 0;
+  #hasDeployed = false;
 
   constructor(scene: Scene, plan: GroupPlan) {
     this.#scene = scene;
@@ -135,23 +137,26 @@ class Group {
     const leaseMs = random.pick([1000, 2000]);
     const onTrimmed = (): void => this.#scene.world.count("shared consumers that were overtaken");
     const options = { cursor, shared: true, follow: true, leaseMs, signal, onTrimmed };
-    const loop = random.chance(0.3)
-      ? api.consume(options)
-      : api.batches({ ...options, max: random.pick([2, 10, 1000]) });
+    const size = { max: random.pick([2, 10, 1000]), waitMs: random.pick([0, 0, 20, 500]) };
+    const loop = random.chance(0.3) ? api.consume(options) : api.batches({ ...options, ...size });
     const meanMs = random.pick([0.1, 5, 50]);
     for await (const item of loop) {
-      const records = [item].flat();
-      const end = this.#history.begin(records);
-      try {
-        await program.pause(random.chance(0.01) ? 2500 : random.exponential(meanMs));
-        await this.#finish(program, records);
-        this.#history.finished(records);
-      } catch (error) {
+      const work = program.pause(random.chance(0.01) ? 2500 : random.exponential(meanMs));
+      await this.#handle(program, [item].flat(), work).catch((error: unknown) => {
         if (!(error instanceof ProglogError) || !losses.has(error.code)) throw error;
         this.#scene.world.count(`shared commits that failed with ${error.code}`);
-      } finally {
-        end();
-      }
+      });
+    }
+  }
+
+  async #handle(program: Program, records: CursorRecord[], work: Promise<void>): Promise<void> {
+    const end = this.#history.begin(records);
+    try {
+      await work;
+      await this.#finish(program, records);
+      this.#history.finished(records);
+    } finally {
+      end();
     }
   }
 
@@ -181,6 +186,17 @@ class Group {
     for (const call of calls) await call.ended.then(() => this.#checkError(call.error));
     if (lack === undefined) this.#drainedOffset = end;
     return lack;
+  }
+
+  /** Runs the plan's deploy once. @returns What `drain` returns afterwards. */
+  async deploy(program: Program): Promise<string | undefined> {
+    const [scene, plan] = [this.#scene, this.#plan.deploy];
+    const hasLogs = Object.values(names).every((name) => scene.ledger.liveLog(name) !== undefined);
+    if (plan === undefined || this.#hasDeployed || !hasLogs) return undefined;
+    this.#hasDeployed = true;
+    const calls = { append: this.append.bind(this), handle: this.#handle.bind(this) };
+    await new Deploy({ scene, plan, log: names.input, cursor, ...calls }, program).run();
+    return this.drain(program);
   }
 
   judge(): void {
