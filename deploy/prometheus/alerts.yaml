@@ -220,7 +220,21 @@ groups:
           summary: The cursor {{ $labels.cursor }} of the log {{ $labels.log }} keeps falling behind.
           description: Its lag is at least {{ $value | humanize }} records. Its reader has stopped, or is too slow.
           runbook_url: docs/troubleshooting.md#a-reader-falls-behind
-      # Once retention passes a cursor, its lag stops growing, and the alert above ends.
+      # On a quiet log, a dead reader's lag hardly grows. A reader that catches up doesn't count.
+      - alert: ProglogCursorStuck
+        expr: |
+          max by (namespace, job, log, cursor) (max_over_time(proglog_cursor_lag_seconds[2m])) > 600
+          unless
+          max by (namespace, job, log, cursor) (max_over_time(proglog_cursor_lag_seconds[2m]))
+          < max by (namespace, job, log, cursor) (max_over_time(proglog_cursor_lag_seconds[2m] offset 10m))
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: A record has waited {{ $value | humanizeDuration }} for the cursor {{ $labels.cursor }} of the log {{ $labels.log }}.
+          description: Its reader has stopped, hangs, or is too slow. If it's retired, delete the cursor.
+          runbook_url: docs/troubleshooting.md#a-reader-falls-behind
+      # Once retention passes a cursor, its lag stops growing, and the alerts above may end.
       - alert: ProglogUnreadDeleted
         expr: max by (namespace, job, log, cursor) (max_over_time(proglog_cursor_deleted[2m])) > 0
         for: 5m

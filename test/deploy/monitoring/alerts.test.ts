@@ -30,6 +30,7 @@ const appends = (outcome: string): string => `proglog_append_seconds_count{outco
 const syncs = (le: string): string => `proglog_raft_log_sync_seconds_bucket{le="${le}"}`;
 
 const lag = 'proglog_cursor_lag{log="orders",cursor="billing"}';
+const lagSeconds = lag.replace("lag", "lag_seconds");
 const oldest = 'proglog_queue_oldest_seconds{log="mails",queue="senders"}';
 const tenantLimited = 'proglog_queue_tenant_limited{log="mails",queue="senders"}';
 const jobs = (state: string): string =>
@@ -73,6 +74,7 @@ const atRest: Series = {
   [syncs("0.25")]: everywhere("0+600"),
   [syncs("+Inf")]: everywhere("0+600"),
   [lag]: onLeader("10 500 80 ".repeat(31).trim()),
+  [lagSeconds]: onLeader("0 20 3 ".repeat(31).trim()),
   [oldest]: onLeader("30+0"),
   [jobs("done")]: onLeader("0+600"),
   [jobs("dead")]: onLeader("0+0"),
@@ -240,6 +242,14 @@ const situations: Readonly<
     differs: { [lag]: onLeader("0+5") },
     fires: { ProglogCursorBehind: 1 },
   },
+  "the reader of a quiet log has stopped": {
+    differs: { [lag]: onLeader("1+0"), [lagSeconds]: onLeader("0+60") },
+    fires: { ProglogCursorStuck: 1 },
+  },
+  "a reader replays old records": {
+    differs: { [lagSeconds]: onLeader("0+0x29 900000-1000x60") },
+    fires: {},
+  },
   "retention has passed a reader, so its lag no longer grows": {
     differs: { [lag]: onLeader("500+0"), [lag.replace("lag", "deleted")]: onLeader("1+5") },
     fires: { ProglogUnreadDeleted: 1 },
@@ -363,12 +373,14 @@ const situations: Readonly<
   "readers are in trouble before and after an election": {
     differs: {
       [lag]: afterElection("0+5", "435+5"),
+      [lagSeconds]: afterElection("0+60", "5220+60"),
       [oldest]: afterElection("0+60", "5220+60"),
       [jobs("dead")]: afterElection("1+0", "1+0"),
       [jobs("skipped")]: afterElection("0+1", "87+1"),
     },
     fires: {
       ProglogCursorBehind: 1,
+      ProglogCursorStuck: 1,
       ProglogJobsWait: 1,
       ProglogJobsDead: 1,
       ProglogJobsSkipped: 1,
