@@ -1,5 +1,6 @@
 /**
- * `proglog groups`: lists Kafka's consumer groups, shows one, or resets it for a whole topic.
+ * `proglog groups`: lists consumer groups, shows one, or resets it for a whole topic. It covers
+ * Kafka's groups, and the shared cursors that have consumers.
  *
  * The names of groups and members come from Kafka's clients, so they are written as plain text.
  */
@@ -12,21 +13,30 @@ import type {
   GroupReset,
   GroupSummary,
 } from "../../../common/api/kafka/topics.js";
+import type { CursorDescription } from "../../../common/api/log-description.js";
+import { ProglogError } from "../../../common/errors.js";
 import { counted } from "../../../service/explain/types.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { ProglogCommand, RunCommand } from "../command.js";
+import type { ProglogCommand, RunCommand, Session } from "../command.js";
+import { noneIfForbidden } from "../command.js";
 import { isOn, textFlag, textOf } from "../flags.js";
 import { escapeLine } from "../queues/lines.js";
 import { tableLines } from "../table.js";
 import { parseTime, timeForms } from "../time-flag.js";
-import { printCommand } from "./print-command.js";
+import { printCommand, stoppedAdvice } from "./print-command.js";
 
 /** A row of the list names at most this many topics. */
 const topicsShownMax = 5;
 
+/** A shared cursor, in the form of Kafka's groups. Its log is its only topic. */
+interface SharedGroup extends Omit<GroupSummary, "state"> {
+  readonly state: "shared";
+  readonly consumers: NonNullable<CursorDescription["consumers"]>;
+}
+
 export const groupsCommand: ProglogCommand = {
   usage: "groups [action] [name]",
-  summary: "Show or reset Kafka consumer groups",
+  summary: "Show or reset consumer groups",
   examples: [
     ["proglog groups", "each group, with its lag"],
     ["proglog groups show stats", "its members and partitions"],
@@ -62,12 +72,10 @@ function planOf(split: SplitArguments): RunCommand {
     if (name !== undefined) throw new UsageError("groups list takes no name; use groups show.");
     return printCommand(
       isJson,
-      async (calls, { context }) => {
-        const groups = await calls.groups(topic);
-        if (groups.length === 0 && !isJson)
-          context.complain(
-            "These are Kafka's groups. For shared cursors, run proglog cursors --all.",
-          );
+      async (calls, session) => {
+        const shared = await sharedGroups(session, ({ log }) => log === (topic ?? log));
+        const groups = [...(await calls.groups(topic)), ...shared];
+        if (groups.length === 0 && !isJson) session.context.complain(stoppedAdvice);
         return groups;
       },
       listLines,
@@ -76,7 +84,17 @@ function planOf(split: SplitArguments): RunCommand {
   if (name === undefined) throw new UsageError(`groups ${action} needs the name of a group.`);
   if (action === "show") {
     if (topic !== undefined) throw new UsageError("groups show doesn't take --topic.");
-    return printCommand(isJson, async (calls) => calls.group(name), groupLines);
+    return printCommand(
+      isJson,
+      async (calls, session) =>
+        calls.group(name).catch(async (error: unknown) => {
+          const isMissing = error instanceof ProglogError && error.code === "unknown-cursor";
+          const shared = isMissing ? await sharedGroups(session, (one) => one.name === name) : [];
+          if (shared.length === 0) throw error;
+          return shared;
+        }),
+      (found) => (Array.isArray(found) ? sharedLines(found) : groupLines(found)),
+    );
   }
   const text = textOf(split, "to");
   if (topic === undefined || text === undefined) {
@@ -89,6 +107,18 @@ function planOf(split: SplitArguments): RunCommand {
       calls.reset({ name, log: topic, to: targetOf(text, clock.wallNow()) }),
     resetLines,
   );
+}
+
+async function sharedGroups(
+  { client, timeoutMs, stopping: signal }: Session,
+  isWanted: (cursor: CursorDescription) => boolean,
+): Promise<SharedGroup[]> {
+  const cursors = (await client.allCursors({ timeoutMs, signal }).catch(noneIfForbidden)) ?? [];
+  return cursors.filter(isWanted).flatMap(({ log, name, lag, deleted, consumers }) => {
+    if (consumers === undefined) return [];
+    const sums = { memberCount: consumers.length, lag, ...(deleted !== undefined && { deleted }) };
+    return { name, state: "shared", ...sums, topics: [{ topic: log, lag }], consumers };
+  });
 }
 
 /** @throws UsageError */
@@ -116,13 +146,21 @@ function lagTable(
   );
 }
 
-function listLines(groups: readonly GroupSummary[]): string[] {
+function listLines(groups: readonly (GroupSummary | SharedGroup)[]): string[] {
   const rows = groups.map(({ name, state, memberCount, lag, deleted, topics }) => {
     const named = topics.slice(0, topicsShownMax).map(({ topic }) => topic);
     const more = topics.length > named.length ? ` and ${topics.length - named.length} more` : "";
     return [name, state, memberCount, lag, deleted, `${named.join(", ")}${more}` || null];
   });
   return lagTable(["NAME", "STATE", "MEMBERS", "LAG", "DELETED", "TOPICS"], rows);
+}
+
+/** Several logs can have a shared cursor with the same name. */
+function sharedLines(groups: readonly SharedGroup[]): string[] {
+  const rows = groups.flatMap(({ topics, consumers }) =>
+    consumers.map(({ holder, shardCount, lag }) => [topics[0]?.topic, holder, shardCount, lag]),
+  );
+  return [...listLines(groups), "", ...lagTable(["LOG", "CONSUMER", "SHARDS", "LAG"], rows)];
 }
 
 function groupLines(group: GroupDescription): string[] {

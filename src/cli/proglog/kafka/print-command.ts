@@ -9,11 +9,12 @@ import { errorLineOf } from "../error-line.js";
 import { exitCodeOf, exitCodes } from "../exit-codes.js";
 import { escapeLine } from "../queues/lines.js";
 
+export const stoppedAdvice = "For shared cursors without consumers, run proglog cursors --all.";
+
 /** The usual remedies for these codes are about logs and cursors. */
 const remedies = {
   "unknown-log": "Run proglog topics to see them.",
-  "unknown-cursor":
-    "Run proglog groups to see them. For shared cursors, run proglog cursors --all.",
+  "unknown-cursor": `Run proglog groups to see them. ${stoppedAdvice}`,
   "cursor-taken": "Run proglog groups show to see the members.",
 };
 

@@ -114,6 +114,23 @@ test.each(["click stats", "a~20b", "a/b", "..", "größe 🐈", "-x", "a\u001b[2
   },
 );
 
+test("a shared cursor with consumers is listed beside Kafka's groups", async () => {
+  await commit("stats");
+  await cluster.client().log("orders", { create: true }).produceBatch(["a", "b"]);
+  const options = { cursor: "billing", shared: true, follow: true, holder: "pod-1" };
+  const consumer = cluster.client().log("orders").consume(options);
+  await done(consumer.next());
+  expect((await run("groups")).rows.slice(1, -1)).toEqual([
+    ["stats", "empty", "0", "180", "clicks"],
+    ["billing", "shared", "1", "2", "orders"],
+  ]);
+  expect(await json("groups", "--topic", "clicks")).toMatchObject([{ name: "stats" }]);
+  const { rows } = await run("groups", "show", "billing");
+  expect(rows).toContainEqual(["orders", "pod-1", "256", "2"]);
+  expect((await run("groups", "show", "none")).complaints.join()).toContain('no group "none"');
+  await done(consumer.return());
+});
+
 test("a reset goes to a time or to either end in one entry, and creates missing offsets", async () => {
   await commit("g", ["clicks~1"], 7);
   expect(await offsetsOf("g")).toEqual([null, 7, null]);
