@@ -45,7 +45,12 @@ export class SmallMap<K extends Key, V> {
     if (this.size > 0) this.#later?.clear();
   }
 
-  *keys(): Generator<K, void> {
+  keys(): IterableIterator<K> {
+    // A generator is several times slower.
+    return this.#key === undefined && this.#later ? this.#later.keys() : this.#allKeys();
+  }
+
+  *#allKeys(): Generator<K, void> {
     if (this.#key !== undefined) yield this.#key;
     if (this.#later !== undefined) yield* this.#later.keys();
   }
@@ -84,7 +89,7 @@ export class SmallSet<K extends Key> {
     this.#map.clear();
   }
 
-  [Symbol.iterator](): Generator<K, void> {
+  [Symbol.iterator](): IterableIterator<K> {
     return this.#map.keys();
   }
 }

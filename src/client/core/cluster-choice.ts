@@ -59,6 +59,8 @@ const singleCounts = { first: 3, later: 9 };
 /** One round of asking all servers for their cluster id. */
 class Vote<Answer extends Ballot> {
   readonly answers: (Answer & CastBallot)[] = [];
+  /** The servers at which several nodes have answered. */
+  readonly shared = new Set<string>();
   named: readonly string[] = [];
   /** The requests that are pending, or were pending at the timeout. */
   readonly open = new Set<{ readonly server: string; readonly ended: Promise<void> }>();
@@ -150,8 +152,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
 
   /** True if several nodes have answered at this server in the last vote. */
   isShared(server: string): boolean {
-    const own = this.#last?.answers.filter((answer) => answer.server === server) ?? [];
-    return own.some(({ node }) => node !== own[0]?.node);
+    return this.#last?.shared.has(server) === true;
   }
 
   /** True if a server has just failed to answer in time, unlike others. */
@@ -303,6 +304,8 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
   /** Adds an answer to a vote, which may already be decided. */
   #add(vote: Vote<Answer>, server: string, answer: Answer): void {
     const ballot = { ...answer, server, isNamed: vote.named.includes(server) };
+    if (vote.answers.some((one) => one.server === server && one.node !== answer.node))
+      vote.shared.add(server);
     vote.answers.push(ballot);
     if (vote === this.#last && this.#refusal === undefined) this.#learnFrom(vote);
     if (vote !== this.#first || !vote.answers.some(isRecovered)) return;

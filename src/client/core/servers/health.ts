@@ -85,7 +85,7 @@ export class ServerHealth {
   usualMs(nowMs: number): number {
     if (nowMs - this.#readAtMs >= reads.memoryMs) return unknownMs;
     if (!Number.isNaN(this.#usualMs)) return this.#usualMs;
-    const sorted = this.#readsMs.toSorted((one, other) => one - other);
+    const sorted = [...this.#readsMs].sort((one, other) => one - other);
     return (this.#usualMs = sorted[Math.max(0, sorted.length - reads.rank)] ?? 0);
   }
 

@@ -306,14 +306,18 @@ export class Members extends Servers {
 
   /** True if a change needn't ask first who leads, which also finds a node that answers. */
   #knowsTarget(isInDoubt: boolean): boolean {
-    const recent = this.clock.now() - this.#answeredMs < recentMs ? this.#answered : undefined;
-    if (!isInDoubt && recent !== undefined && this.writeTarget() === recent) {
-      if (this.isStale) this.refreshAt(recent);
-      return true;
-    }
+    const isKnown = !isInDoubt && this.#leader !== undefined;
     // If a load balancer is the only way, it doesn't matter who leads.
-    const hasOneWay = this.#isBalanced && this.addresses().length === 1;
-    return (hasOneWay || (!isInDoubt && this.#leader !== undefined)) && !this.isStale;
+    if ((isKnown || (this.#isBalanced && this.addresses().length === 1)) && !this.isStale)
+      return true;
+    const recent = this.#recent;
+    if (isInDoubt || recent === undefined || this.writeTarget() !== recent) return false;
+    if (this.isStale) this.refreshAt(recent);
+    return true;
+  }
+
+  get #recent(): string | undefined {
+    return this.clock.now() - this.#answeredMs < recentMs ? this.#answered : undefined;
   }
 
   override learnLeader(rpcAddr: string): boolean {
@@ -358,7 +362,7 @@ export class Members extends Servers {
   override writeTarget(tried: readonly string[] = []): string {
     const leader = this.#leader ?? this.#leadingSeed;
     if (this.#isReady(leader)) return leader;
-    const relay = this.clock.now() - this.#answeredMs < recentMs ? this.#answered : undefined;
+    const relay = this.#recent;
     if (this.#isReady(relay) && !tried.includes(relay)) return relay;
     return this.#oneOf(this.addresses());
   }
@@ -442,8 +446,8 @@ export class Members extends Servers {
   }
 
   isOlderThan(ageMs: number): boolean {
-    const factor = this.health.isAnyBusy ? busyRefreshFactor : 1;
-    return this.clock.now() - this.#refreshedMs >= factor * ageMs;
+    const passedMs = this.clock.now() - this.#refreshedMs;
+    return passedMs >= ageMs && (!this.health.isAnyBusy || passedMs >= busyRefreshFactor * ageMs);
   }
 
   /**
