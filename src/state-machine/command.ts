@@ -26,7 +26,7 @@
  *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since, 4 job, 5 digest,
  *              6 the producer may skip sequences (format 4), 7 schedule,
  *              8 the record is the tombstone of an erasure (format 4), 9 facts,
- *              10 chained to the sequence before it (format 7)
+ *              10 chained to the sequence before it (format 7), 11 rewinds
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body
@@ -35,6 +35,7 @@
  *      …       if bit 2: u32 number of a cursor, u64 its expected offset, u64 its new offset,
  *              u32 its epoch, or 0 if nobody has claimed it
  *      …       if bit 4 (format 3): u32 number of a queue, u64 offset of a job, u32 its attempt
+ *      …  u32  if bit 11 (format 12): how often that queue had been rewound
  *      …       if bit 9 (format 7): u16 bytes, and the facts of that attempt as JSON
  *      …       if bit 7 (format 4): u64 number of a schedule, u64 its planned time,
  *              u64 its next one
@@ -78,6 +79,7 @@ const maySkip = 64;
 const hasSchedule = 128;
 const isErasure = 256;
 const hasFacts = 512;
+const hasRewinds = 2048;
 const isChained = 1024;
 const knownFlags =
   hasExpectedOffset |
@@ -90,6 +92,7 @@ const knownFlags =
   hasSchedule |
   isErasure |
   hasFacts |
+  hasRewinds |
   isChained;
 const jobBytes = 16;
 const cursorBytes = 24;
@@ -153,6 +156,7 @@ export function conditionBytesOf({
   const stepBytes =
     (cursor === undefined ? 0 : cursorBytes) +
     (job === undefined ? 0 : jobBytes) +
+    (job?.rewinds === undefined ? 0 : 4) +
     (job?.facts === undefined ? 0 : 2 + Buffer.byteLength(JSON.stringify(job.facts))) +
     (schedule === undefined ? 0 : 3 * numberBytes);
   return placeBytes + offsetBytes + stepBytes + sinceBytes + digestBytes + producerBytes;
@@ -336,10 +340,12 @@ function producerFlags(producer: ProducerSequence | undefined): number {
 }
 
 /** @returns The position after the job. */
-function writeJob(target: Buffer, at: number, { queue, offset, attempt, facts }: JobStep): number {
+function writeJob(target: Buffer, at: number, job: JobStep): number {
+  const { queue, offset, attempt, rewinds, facts } = job;
   let next = target.writeUInt32BE(queue, at);
   next = target.writeBigUInt64BE(BigInt(offset), next);
   next = target.writeUInt32BE(attempt, next);
+  if (rewinds !== undefined) next = target.writeUInt32BE(rewinds, next);
   if (facts === undefined) return next;
   const bytes = target.write(JSON.stringify(facts), next + 2);
   return target.writeUInt16BE(bytes, next) + bytes;
@@ -360,6 +366,7 @@ function writeCondition(
     (cursor === undefined ? 0 : hasCursor) |
     (job === undefined ? 0 : hasJob) |
     (job?.facts === undefined ? 0 : hasFacts) |
+    (job?.rewinds === undefined ? 0 : hasRewinds) |
     (schedule === undefined ? 0 : hasSchedule) |
     (append.erases === undefined ? 0 : isErasure) |
     producerFlags(producer);
@@ -437,8 +444,9 @@ function decodeCondition(block: Buffer): Condition {
     at = start + block.readUInt16BE(at);
     return parseJson(block.toString("utf8", start, at)) as AttemptFacts;
   };
-  const step =
+  const attempt =
     (flags & hasJob) === 0 ? undefined : { queue: u32(), offset: number(), attempt: u32() };
+  const step = attempt && (flags & hasRewinds) !== 0 ? { ...attempt, rewinds: u32() } : attempt;
   const job = step && (flags & hasFacts) !== 0 ? { ...step, facts: facts() } : step;
   const schedule =
     (flags & hasSchedule) === 0

@@ -22,6 +22,7 @@ import {
   withLongJobs,
   withQueues,
 } from "./model/queues/plan.js";
+import { withStrictOrder } from "./model/queues/strict.js";
 import { withTenants } from "./model/queues/tenants.js";
 import { withRemoval } from "./model/removal/plan.js";
 import { withSchedules } from "./model/schedules/plan.js";
@@ -64,6 +65,7 @@ const families = {
   crashes: { salt: 4_500_000, steps: 7000, extend: crashPlan },
   jobs: ofModel(4_700_000, jobPlan),
   tenants: ofModel(26_000_000, tenantPlan, 5000),
+  strict: ofModel(33_000_000, strictPlan, 6000),
   events: ofModel(4_800_000, eventPlan),
   kafka: ofModel(5_000_000, seldomDamaged(withKafka)),
   "bad-day": ofModel(6_000_000, seldomDamaged(badQueues)),
@@ -165,6 +167,16 @@ function tenantPlan(plan: Plan, random: SeededRandom): Plan {
   const others = [jobPlan, jobPlan, takeoverPlan, eventPlan];
   const controlled = (): Plan => withControls(withJobOptions(withQueues(plan)));
   return withTenants(random.chance(0.3) ? controlled() : random.pick(others)(plan, random));
+}
+
+/** Dead jobs must block their keys through elections, erasures, restores and cancellations. */
+function strictPlan(usual: Plan, random: SeededRandom): Plan {
+  const plain = withQueues(usual);
+  const plans = [
+    ...[plain, badQueues(usual), withControls(plain), withTenants(withControls(plain))],
+    ...[withLongJobs(plain), withRemoval(usual, true), withDisasterRecoveries(plain)],
+  ];
+  return withStrictOrder(random.pick(plans));
 }
 
 function groupPlan(usual: Plan, random: SeededRandom): Plan {

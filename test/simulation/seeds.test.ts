@@ -92,6 +92,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(4, "schedules"),
     ...first(4, "slow"),
     ...first(8, "tenants"),
+    ...first(8, "strict"),
     ...first(5, "pipelines"),
     ...first(20, "careless"),
     ...first(6, "transactions"),

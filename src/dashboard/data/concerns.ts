@@ -44,6 +44,8 @@ export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
   const skipped = sumOf(failed.skipped, lostCountOf);
   const concerns: Concern[] = [];
   if (dead > 0) concerns.push({ tone: "bad", text: counted(dead, "dead job") });
+  const blocked = sumOf(queues, (queue) => queue.blocked ?? 0);
+  if (blocked > 0) concerns.push({ tone: "bad", text: counted(blocked, "blocked job") });
   if (skipped > 0) concerns.push({ tone: "bad", text: counted(skipped, "skipped job") });
   if (paused.length > 0) concerns.push({ tone: "warn", text: "Paused" });
   if (unserved.length > 0) concerns.push({ tone: "warn", text: "No workers" });

@@ -34,6 +34,8 @@ export interface SentRecord {
   readonly progress?: unknown;
   readonly outcome?: string;
   readonly worker?: string;
+  readonly blockedBy?: number;
+  readonly blocks?: number;
   readonly diedAt?: string;
   readonly dueAt?: string;
 }

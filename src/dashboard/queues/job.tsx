@@ -25,7 +25,7 @@ import type { Load, Polled } from "../data/poll.js";
 import { recordOf, visible } from "../data/record-text.js";
 import { AddJob } from "./job-form.js";
 import { JobResult } from "./job-result.js";
-import { Buttons, jobPath, LastError } from "./jobs.js";
+import { Blocking, Buttons, jobPath, LastError } from "./jobs.js";
 import { EventsOffer } from "./events.js";
 
 const historyPagesMax = 10;
@@ -99,7 +99,7 @@ function Job(props: {
       </Heading>
       <LoadStatus of={status} what="this job" />
       <Refusal reason={refusal} />
-      {job && state !== "finished" && <State {...job} />}
+      {job && state !== "finished" && <State queue={queue} job={job} />}
       {queue.events == null ? (
         <EventsOffer queue={queue} refusal={refusal} />
       ) : (
@@ -138,11 +138,13 @@ function useHistory(queue: QueueStatus, offset: number, job?: JobStatus): Polled
   return usePoll([queue.events, job?.state, job?.attempt].join(), load, interval);
 }
 
-function State({ state, attempt, atMs, worker, priority, progress, error }: JobStatus): VNode {
+function State(props: { readonly queue: QueueStatus; readonly job: JobStatus }): VNode {
+  const { state, attempt, atMs, worker, priority, progress, error, blockedBy, blocks } = props.job;
   const facts: Fact[] = [
     [state === "dead" ? "Died" : "Due", known(atMs, fullTime)],
     [state === "active" ? "Attempt" : "Failed attempts", count(attempt)],
   ];
+  if ((blockedBy ?? blocks) !== undefined) facts.push(["Order", <Blocking {...props} />]);
   if (worker !== undefined) facts.push(["Worker", visible(worker)]);
   if (priority !== undefined) facts.push(["Priority", priority]);
   if (progress !== undefined)

@@ -26,7 +26,7 @@ import { requestChange } from "../data/requests.js";
 const pageJobs = 25;
 
 /** The states whose jobs can be listed. */
-export const listedStates = ["dead", "delayed", "waiting", "active"] as const;
+export const listedStates = ["dead", "blocked", "delayed", "waiting", "active"] as const;
 
 interface JobList {
   readonly state: (typeof listedStates)[number];
@@ -40,6 +40,7 @@ interface JobList {
 const delayed = { state: "delayed", run: ["Run", "run"] } as const;
 const lists: Readonly<Record<JobList["state"] | "retries" | "planned", JobList>> = {
   dead: { state: "dead", title: "Dead jobs", run: ["Retry", "retry"] },
+  blocked: { state: "blocked", title: "Blocked jobs" },
   waiting: { state: "waiting", title: "Waiting jobs" },
   active: { state: "active", title: "Active jobs" },
   delayed: { ...delayed, title: "Delayed jobs" },
@@ -129,7 +130,7 @@ export function Jobs(props: JobsProps): VNode {
   const hasJobs =
     part || key || keyPrefix || error
       ? (from ?? next) !== undefined || polled.value?.records[0]
-      : queue[state] > 0;
+      : (queue[state] ?? 0) > 0;
   const tools = hasJobs && (
     <>
       {state === "dead" && queue.dead > pageJobs && <NewestDead queue={queue} />}
@@ -250,6 +251,7 @@ function columnsOf(props: JobsProps): Column<ShownRecord>[] {
             <Preview record={{ ...job, form: "text", message: progressOf(job) }} />
           )}
           {job.error != null && <LastError text={job.error} />}
+          <Blocking queue={queue} job={job} />
         </>
       ),
     },
@@ -262,6 +264,21 @@ function columnsOf(props: JobsProps): Column<ShownRecord>[] {
       cell: ({ offset }) => <Buttons {...props} offset={offset} />,
     },
   ];
+}
+
+/** Says which dead job a blocked one waits for, or how many a dead one blocks. */
+export function Blocking(props: {
+  readonly queue: QueueStatus;
+  readonly job: Pick<ShownRecord, "blockedBy" | "blocks">;
+}): VNode | null {
+  const { blockedBy, blocks } = props.job;
+  if (blocks !== undefined)
+    return (
+      <div>It blocks {counted(blocks, "later job")} of its key, until you retry or drop it.</div>
+    );
+  if (blockedBy === undefined) return null;
+  const link = <a href={linkTo(jobPath(props.queue, blockedBy))}>job {count(blockedBy)}</a>;
+  return <div>It waits until you retry or drop the dead {link}.</div>;
 }
 
 /** The buttons for the job with this offset, or for all jobs. */
@@ -286,7 +303,7 @@ export function Buttons(props: JobsProps & { readonly offset?: number }): VNode 
     });
     return counted((parseJson(await answer.text()) as { count: number }).count, "job");
   };
-  const total = `The queue has ${counted(queue[state], `${state} job`)}.`;
+  const total = `The queue has ${counted(queue[state] ?? 0, `${state} job`)}.`;
   const others = error ? "The other dead jobs" : (key || keyPrefix) && "Jobs with other keys";
   const covered = part?.others ?? (others ? `${others} stay as they are.` : total);
   const all = error ? "all matches" : "all";
@@ -297,6 +314,7 @@ export function Buttons(props: JobsProps & { readonly offset?: number }): VNode 
     <p>
       {there}
       {stops}A dropped job never runs again. Its record stays in the log.
+      {state === "dead" && queue.order === "strict" && " The jobs that it blocks run without it."}
     </p>
   );
   return (

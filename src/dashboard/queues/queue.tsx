@@ -44,7 +44,8 @@ interface History {
 }
 
 function withStatus(queue: QueueStatus, earlier: History | undefined): History {
-  const before = earlier?.queue.id === queue.id ? earlier : undefined;
+  const isSame = earlier?.queue.id === queue.id && earlier.queue.rewoundAtMs === queue.rewoundAtMs;
+  const before = isSame ? earlier : undefined;
   const atMs = webClock.wallNow();
   const { waiting, active, delayed, dead, done } = queue;
   const rate = rateOf(
@@ -136,6 +137,9 @@ function Parts(
         kept={{ key, prefix, period }}
         tabs={[
           ["dead", "Dead", count(queue.dead)],
+          ...(queue.blocked === undefined
+            ? []
+            : [["blocked", "Blocked", count(queue.blocked)] as const]),
           ["delayed", "Delayed", count(queue.delayed)],
           ["waiting", "Waiting", count(queue.waiting)],
           ["active", "Active", count(queue.active)],

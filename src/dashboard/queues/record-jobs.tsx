@@ -19,6 +19,7 @@ const queuesMax = 10;
 const tones: Readonly<Record<string, Tone>> = {
   done: "good",
   retry: "warn",
+  blocked: "warn",
   dead: "bad",
   failed: "bad",
 };

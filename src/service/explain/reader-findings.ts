@@ -130,10 +130,21 @@ function explainFailed({ queues, troubles }: ReaderFacts): Finding[] {
     "skipped",
   );
   const severity = behind.length > 0 ? "warning" : "info";
+  const blocked = worstFirst(
+    troubles.flatMap(({ log, name, blockage }) => (blockage ? { log, name, ...blockage } : [])),
+    "count",
+  );
   return [
     ...warning("jobs-dead", dead, (first) => [
       `${total(dead, "dead", "job")} of ${namesOf(dead)} failed permanently.`,
       `Look at the errors with ${command("dead", first)}, and then retry or drop the jobs.`,
+    ]),
+    ...warning("jobs-blocked", blocked, (first) => [
+      `Dead jobs block ${total(blocked, "count", "later job")} of their keys in ` +
+        `${namesOf(blocked)}. Job ${first.worst.offset} of ${first.name} blocks ` +
+        `${first.worst.count}.`,
+      `Fix the cause, and run ${command("retry", first)} --offset ${first.worst.offset}. To ` +
+        "continue without that job, use drop instead of retry.",
     ]),
     ...warning("jobs-skipped", skipping, () => [
       `Retention has deleted ${total(skipping, "skipped", "unfinished job")} of ` +

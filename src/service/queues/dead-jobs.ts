@@ -1,7 +1,8 @@
 /**
  * The dead jobs of a queue without `deadMs`. They stay until somebody retries or drops them, or
  * retention deletes their records. Each delays retention for only 14 days after its death, because
- * one forgotten job would otherwise fill the disk.
+ * one forgotten job would otherwise fill the disk. With strict order, a dead job with a key delays
+ * it until somebody acts, because deleting the job would let the later ones overtake it.
  */
 import { deadJobsHoldMs } from "../../common/api/queues/settings.js";
 import type { QueueSettings } from "../../common/api/queues/settings.js";
@@ -24,7 +25,8 @@ export function shownSettings({ settings }: Queue): QueueSettings {
 /** The first job of a queue that delays retention, or `below` if none before that offset does. */
 export function firstHeldBy({ jobs, settings }: Queue, nowMs: number, below: number): number {
   if (settings.deadMs !== unlimitedMs) return Math.min(jobs.firstKept, below);
-  return jobs.firstKeptAfter({ diedByMs: nowMs - deadJobsHoldMs, below });
+  const keepsKeyed = settings.order === "strict";
+  return jobs.firstKeptAfter({ diedByMs: nowMs - deadJobsHoldMs, below, keepsKeyed });
 }
 
 /** Like `firstHeldBy`, for all queues of a log. */
@@ -43,11 +45,11 @@ export async function dropDeadBefore(replica: Replica, trim: LogTrim): Promise<v
     const { jobs } = queue;
     const end = firstHeldBy(queue, replica.nowMs(), startOffset);
     const dead = { state: "dead" } as const;
+    const drop = { type: "drop", queue: queue.queue, rewinds: queue.rewound?.count } as const;
     for (let from = jobs.seek(forcedOffset, dead); from < end;) {
       const to = Math.min(end, (pageOf(from) + 1) * pageJobs);
       const offsets = jobs.select({ from, to }, dead, replica.nowMs());
-      if (offsets.length > 0)
-        await replica.change("queues", { type: "drop", queue: queue.queue, isDead: true, offsets });
+      if (offsets.length > 0) await replica.change("queues", { ...drop, isDead: true, offsets });
       from = jobs.seek(to, dead);
     }
   }

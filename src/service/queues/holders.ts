@@ -3,7 +3,8 @@
  *
  * A new leader doesn't know the leases of earlier terms. It waits until each worker in the table
  * has reported its leases, or they have expired. Meanwhile it adopts the leases that workers
- * present. So an election doesn't make any job run again.
+ * present. So an election doesn't make any job run again. The same happens after a rewind, but the
+ * earlier leases are adopted as cancelled, so that they only hold up their keys.
  *
  * Invariants: a job has at most one lease. A lease that is being settled stays until its entry is
  * applied, so the next job of a key starts only after the one before it is durably settled.
@@ -98,7 +99,8 @@ export class Holders {
 
   #nextTurn(): string {
     this.#serial += 1;
-    return `${this.#term}.${this.#serial}`;
+    const { rewound } = this.#parts.queue;
+    return `${this.#term}.${this.#serial}${rewound ? `.${rewound.count}` : ""}`;
   }
 
   /** Adds the worker to the queue table, unless it's already there. @throws ProglogError */
@@ -171,8 +173,9 @@ export class Holders {
     const { offset, key } = job;
     const hash = hashOf(key);
     worker.turn = this.#nextTurn();
-    const { queue } = this.#parts.queue;
-    const name = { queue, offset, attempt, hash, term: this.#term, serial: this.#serial };
+    const { queue, rewound } = this.#parts.queue;
+    const rewinds = rewound?.count;
+    const name = { queue, offset, attempt, hash, term: this.#term, serial: this.#serial, rewinds };
     return this.#begin(worker, name, job);
   }
 
@@ -180,11 +183,11 @@ export class Holders {
     const { key, tenant } = job ?? {};
     const { clock, onLease } = this.#parts;
     const leaseMs = this.leaseMsOf(worker);
-    const { queue, offset, attempt, hash, term, serial } = name;
+    const { queue, offset, attempt, hash, term, serial, rewinds } = name;
     // A lease of an earlier term may be longer than the queue's setting is now.
     const untilMs = Math.max(clock.now() + leaseMs, this.#awaited.get(worker.id) ?? 0);
     const text = leaseText(name);
-    const over = key === undefined && this.#isFinished(offset) ? ("finished" as const) : undefined;
+    const over = key === undefined ? this.#overOf(name) : undefined;
     const lease = {
       queue,
       offset,
@@ -194,6 +197,7 @@ export class Holders {
       tenant,
       term,
       serial,
+      rewinds,
       text,
       worker,
       untilMs,
@@ -204,6 +208,17 @@ export class Holders {
     worker.leases.set(text, lease);
     onLease(lease, 1);
     return lease;
+  }
+
+  /** Why an adopted lease only holds up its key. */
+  #overOf(name: LeaseName): Lease["over"] {
+    if (this.#isRewound(name)) return "cancelled";
+    return this.#isFinished(name.offset) ? "finished" : undefined;
+  }
+
+  /** True if the queue was rewound after this lease was given. */
+  #isRewound({ rewinds = 0 }: LeaseName): boolean {
+    return rewinds < (this.#parts.queue.rewound?.count ?? 0);
   }
 
   /** The lease with this text, if this worker still holds it. */
@@ -235,11 +250,13 @@ export class Holders {
   #mayBeUnknown(name: LeaseName): boolean {
     const { replica, queue } = this.#parts;
     const known = this.leases.get(name.offset);
-    if (name.queue !== queue.queue || name.term >= this.#term) return false;
+    const isRewound = this.#isRewound(name);
+    if (name.queue !== queue.queue || (name.term >= this.#term && !isRewound)) return false;
     // A lost cluster may have had another job at this offset.
     if (name.term < leaseTermFloor(replica.state)) return false;
     if (known !== undefined && (known.settling !== undefined || !isNewer(name, known)))
       return false;
+    if (isRewound) return true;
     const ended = parseLease(queue.jobs.parked(name.offset)?.lease ?? "");
     if (ended !== undefined && !isNewer(name, ended)) return false;
     const { startOffset, endOffset } = replica.logs.boundsOf(queue.log);
@@ -311,9 +328,10 @@ export class Holders {
         nextMs = Math.min(nextMs, nowMs + Math.min(queue.settings.leaseMs, idleMsMax));
       }
     }
-    // These leases expired before the leader sent them, so their jobs don't lose an attempt.
+    // These leases were never sent, or are from before a rewind. Their jobs lose no attempt.
     for (const lease of this.leases.values())
-      if (lease.isUnsent === true && hasPassed(lease.untilMs)) this.release(lease);
+      if ((lease.isUnsent === true || this.#isRewound(lease)) && hasPassed(lease.untilMs))
+        this.release(lease);
     const expired = [...this.leases.values()].filter(
       (lease) => hasPassed(lease.untilMs) && !lease.settling,
     );

@@ -27,22 +27,24 @@ export function leaseTermFloor({ restored }: MachineState): number {
   return restored?.fromClusterId === undefined ? 0 : restored.leaderEpoch;
 }
 
-export function leaseText({ queue, offset, attempt, hash, term, serial }: LeaseName): string {
-  return [queue, offset, attempt, hash >>> 0, term, serial]
-    .map((part) => part.toString(36))
-    .join(".");
+export function leaseText(name: LeaseName): string {
+  const { queue, offset, attempt, hash, term, serial, rewinds } = name;
+  const parts = [queue, offset, attempt, hash >>> 0, term, serial];
+  if (rewinds !== undefined) parts.push(rewinds);
+  return parts.map((part) => part.toString(36)).join(".");
 }
 
 /** @returns undefined if the text isn't that of a lease. */
 export function parseLease(text: string): LeaseName | undefined {
-  if (!/^[0-9a-z]{1,10}(\.[0-9a-z]{1,10}){5}$/.test(text)) return undefined;
+  if (!/^[0-9a-z]{1,10}(\.[0-9a-z]{1,10}){5,6}$/.test(text)) return undefined;
   const parts = text.split(".").map((part) => Number.parseInt(part, 36));
-  const [queue = 0, offset = 0, attempt = 0, hash = 0, term = 0, serial = 0] = parts;
-  return { queue, offset, attempt, hash: hash | 0, term, serial };
+  const [queue = 0, offset = 0, attempt = 0, hash = 0, term = 0, serial = 0, rewinds] = parts;
+  return { queue, offset, attempt, hash: hash | 0, term, serial, rewinds };
 }
 
 export function isNewer(one: LeaseName, other: LeaseName): boolean {
-  return (one.term - other.term || one.serial - other.serial) > 0;
+  const rewinds = (one.rewinds ?? 0) - (other.rewinds ?? 0);
+  return (rewinds || one.term - other.term || one.serial - other.serial) > 0;
 }
 
 /** The data from a job's record. The optional fields are set once the record has been read. */

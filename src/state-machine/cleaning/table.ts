@@ -180,7 +180,7 @@ export class CleaningTable {
    * Whether an erasure is about to remove a record with this key. Returns `perhaps` if a pending
    * erasure was started without recording its key's digest.
    */
-  isErasing(log: number, offset: number, key: string): "yes" | "no" | "perhaps" {
+  isErasing(log: number, offset: number, key: string | Uint8Array): "yes" | "no" | "perhaps" {
     let pending = this.#pending.get(log);
     if (pending === undefined) {
       const rows = [...this.erasuresOf(log).values()].filter(({ removed }) => !removed);

@@ -46,6 +46,18 @@ export class Outcomes {
     return this.#forgetOld();
   }
 
+  /** Voids the outcomes of a queue's jobs from an offset on. They keep their places in the rows. */
+  reopen(queue: number, from: number): void {
+    const isReopened = (job: Jobs[number]): boolean => job[0] === queue && job[1] >= from;
+    const voided = (jobs: Jobs): Jobs[number][] =>
+      jobs.map((job) => (isReopened(job) ? [0, job[1], job[2]] : job));
+    for (const [at, { page, jobs }] of this.#full.entries())
+      if (jobs.some(isReopened)) this.#full[at] = { page, jobs: voided(jobs) };
+    this.#newest = voided(this.#newest);
+    const ofQueue = this.#index.get(queue);
+    for (const offset of ofQueue?.keys() ?? []) if (offset >= from) ofQueue?.delete(offset);
+  }
+
   #forgetOld(): Jobs {
     const old = this.#full.splice(0, this.#full.length - fullRowsMax).flatMap(({ jobs }) => jobs);
     for (const [queue, offset] of old) {

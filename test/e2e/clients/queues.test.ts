@@ -69,3 +69,28 @@ test.each(["grpc", "http"] as const)(
     expect(await jobs.queues()).toEqual([]);
   },
 );
+
+test.each(["grpc", "http"] as const)("a strict queue over %s blocks and rewinds", async (kind) => {
+  const client = clients[kind]();
+  onTestFinished(async () => client.close());
+  const log = client.log(`${kind}-strict`, { create: true });
+  await log.produceBatch(["bad", "b", "c"].map((value) => ({ value, key: "k" })));
+  const queue = log.queue("q", { order: "strict", from: new Date(0) });
+  const ran: string[] = [];
+  const worker = queue.work(
+    (job) => {
+      if (ran.push(job.text()) === 1) throw new GiveUp("no");
+    },
+    { onError: () => undefined },
+  );
+  await worker.drained();
+  expect((await queue.dead().next()).value).toMatchObject({ offset: 0, blocks: 2 });
+  expect((await queue.blocked().next()).value).toMatchObject({ offset: 1, blockedBy: 0 });
+  expect(await queue.job(2)).toMatchObject({ state: "blocked", blockedBy: 0 });
+  expect(await queue.cancel({ state: "blocked", offsets: [1] })).toBe(1);
+  await queue.retryDead();
+  await worker.drained();
+  expect(await queue.rewind(-2)).toHaveProperty("rewoundAtMs");
+  await worker.drained();
+  expect(ran).toEqual(["bad", "bad", "c", "b", "c"]);
+});

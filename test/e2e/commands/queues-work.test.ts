@@ -164,3 +164,10 @@ test("a stalled reader lets only the running job time out", async () => {
   child.stdout.resume();
   expect(await queue.job(1, { waitMs })).toMatchObject({ outcome: "done" });
 });
+
+test("with --until-drained, the command runs the waiting jobs and exits", async () => {
+  await node.client.log("drained", { create: true }).produceBatch(["echo a", "exit 1", "echo b"]);
+  const { ended, printed, queue } = await start("drained", ["--until-drained"]);
+  expect([await ended, printed.out]).toEqual([0, "a\nb\n"]);
+  expect(await queue.status()).toMatchObject({ done: 2, dead: 1, workers: [] });
+});

@@ -289,3 +289,26 @@ test.each([true, false])(
     await stage.shows("h1", /^Job 57$/);
   },
 );
+
+test("a strict queue shows which job blocks which, and is rewound", async () => {
+  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  onTestFinished(async () => client.close());
+  const queue = client.log("sales", { create: true }).queue("q", { order: "strict", attempts: 1 });
+  await queue.addBatch(["a", "b", "c"].map((data) => ({ data, key: "order-1" })));
+  const worker = queue.work(() => Promise.reject(new Error("no")), { onError: () => undefined });
+  await worker.drained();
+  await worker.close();
+  await stage.open("logs/sales/queues/q");
+  await stage.shows("#jobs tbody", /blocks 2 later jobs/);
+  await stage.press(stage.link("Blocked 2"));
+  await stage.shows("#jobs tbody tr:nth-child(2)", /drop the dead job 0/);
+  await expectSound();
+
+  await stage.press(stage.link("Settings"));
+  await stage.press(stage.button("Rewind"));
+  await field("from").selectOption("time");
+  await field("time").fill("2020-01-01T00:00");
+  await submit();
+  await stage.shows("#result", /^Rewound the queue q/);
+  expect(await queue.status()).toMatchObject({ waiting: 3, dead: 0, blocked: 0 });
+});

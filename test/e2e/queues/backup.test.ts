@@ -106,3 +106,30 @@ test("a backup with delayed, dead and running jobs is restored, and each result 
   for await (const record of again.log("results").consume()) offsets.push(Number(record.text()));
   expect(offsets.sort((a, b) => a - b)).toEqual(Array.from({ length }, (_, at) => at));
 });
+
+test("a rewound queue's blocked jobs are scraped and restored, and keep their order", async () => {
+  const { cluster, node } = await prepare();
+  const log = (await start(cluster)).log("jobs", { create: true });
+  const values = Array.from({ length: 300 }, (_, nth) => String(nth));
+  await log.produceBatch(values.map((value) => ({ value, key: "k" })));
+  const queue = log.queue("q", { order: "strict", attempts: 1 });
+  const worker = queue.work(() => Promise.reject(new Error("no")), { onError: () => undefined });
+  await worker.drained();
+  const { rewoundAtMs } = await queue.rewind(0);
+  await worker.drained();
+  await worker.close();
+  const scrape = await (await fetch(`${node.httpUrl}/metrics`)).text();
+  expect(scrape).toContain('\nproglog_queue_jobs{log="jobs",queue="q",state="blocked"} 299\n');
+
+  const file = join(cluster.directory, "all.backup");
+  await proglog("backup", file, "--server", node.rpcAddr);
+  const restored = await prepare();
+  await proglog("restore", file, "--data-dir", restored.node.dataDir);
+  const kept = (await start(restored.cluster)).log("jobs").queue("q");
+  expect(await kept.status()).toMatchObject({ dead: 1, blocked: 299, rewoundAtMs });
+  const ran: string[] = [];
+  const next = kept.work((job) => void ran.push(job.text()), { concurrency: 5 });
+  await kept.retryDead();
+  await next.drained();
+  expect(ran).toEqual(values);
+});

@@ -26,7 +26,8 @@ export const restRights: Decisions = {
     listWaitingJobs putCursor putLog putQueue putSchedule releaseCursor removeMember resetGroup
     retryDeadJobs runDelayedJobs settleJobs showCursor showJob showQueue showRights showTopic
     takeJobs takeTicket transferLeader appendAtomic appendSeries showKeyedJob listFinishedJobs
-    checkJobOptions findJobResult showJobHistory runSchedule listKeys shareCursor`,
+    checkJobOptions findJobResult showJobHistory runSchedule listKeys shareCursor
+    rewindQueue listBlockedJobs dropBlockedJobs`,
 };
 
 export const grpcRights: Decisions = {
@@ -42,7 +43,7 @@ export const grpcRights: Decisions = {
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask
     SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic ProduceSeries
     ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions FindJobResult ReadKey Calls
-    GetAccessDigest GetJobHistory RunSchedule ListKeys GetKeyHistory ShareCursor`,
+    GetAccessDigest GetJobHistory RunSchedule ListKeys GetKeyHistory ShareCursor RewindQueue`,
 };
 
 /** SyncGroup, Heartbeat and LeaveGroup need a member's random id, which such a caller can't see. */

@@ -187,6 +187,7 @@ function messageOf(method: Method): Buffer {
     GetOutcome: { producerId: "p" },
     ChangeCursor: { change: { $case: "delete", value: {} } },
     ResetGroup: { to: { $case: "edge", value: "earliest" } },
+    RewindQueue: { from: { $case: "edge", value: "earliest" } },
     ChangeJobs: { action: "drop" },
     ShareCursor: { action: "take", consumer: "c" },
     ProduceAtomic: { parts: ["own", log].map((name) => ({ log: name, ...batch })) },

@@ -28,6 +28,7 @@ import { restoreMutants } from "./restore-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
 import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
+import { strictMutants } from "./strict-mutants.js";
 import { tenantMutants } from "./tenant-mutants.js";
 import { transactionMutants } from "./transaction-mutants.js";
 import { upgradeMutants } from "./upgrade-mutants.js";
@@ -51,6 +52,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("crashes", crashMutants),
   ...inFamily("jobs", jobMutants),
   ...inFamily("tenants", tenantMutants),
+  ...inFamily("strict", strictMutants),
   ...inFamily("events", eventMutants),
   ...inFamily("kafka", kafkaMutants),
   ...inFamily("bad-day", adverseConditionMutants),

@@ -36,10 +36,22 @@ export function queueLines(queues: readonly QueueStatus[]): string[] {
     ...[
       ageOf(queue),
       String(queue.workers.length),
-      [queue.paused && "paused", queue.counting && "still counting"].filter(Boolean).join(", "),
+      [
+        (queue.blocked ?? 0) > 0 && `${queue.blocked} blocked`,
+        queue.paused && "paused",
+        queue.counting && "still counting",
+      ]
+        .filter(Boolean)
+        .join(", "),
     ],
   ]);
   return tableLines([titles.map((one) => one.toUpperCase()), ...rows]);
+}
+
+function blockedText({ blocked = 0, log, name }: QueueStatus): string {
+  if (blocked === 0) return "0 jobs";
+  const advice = `retry or drop the dead jobs in proglog queues dead ${name} --log ${log}`;
+  return `${counted(blocked, "job")}; ${advice}`;
 }
 
 /** What `queues show` prints. */
@@ -48,6 +60,8 @@ export function statusLines(queue: QueueStatus): string[] {
     ["queue", `${queue.name} of the log ${queue.log}${queue.paused ? ", paused" : ""}`],
     ["paused", queue.paused ? "yes" : "no"],
     ["jobs", jobStates.map((state) => `${queue[state]} ${state}`).join(", ")],
+    ...(queue.blocked === undefined ? [] : [["blocked", blockedText(queue)]]),
+    ...(queue.rewoundAtMs === undefined ? [] : [["rewound", timestampText(queue.rewoundAtMs)]]),
     ...(queue.erased === undefined ? [] : [["erased", `${queue.erased} of the skipped jobs`]]),
     ...(queue.counting ? [["counts", "not final; some delayed jobs still count as waiting"]] : []),
     ["oldest", ageOf(queue)],
@@ -112,8 +126,13 @@ export function valueText(value: Buffer): string {
   return isUtf8(value) ? value.toString() : `(base64) ${value.toString("base64")}`;
 }
 
-function detailsOf({ priority, progress }: Pick<JobStatus, "priority" | "progress">): string[][] {
+function detailsOf(
+  job: Pick<JobStatus, "priority" | "progress" | "blockedBy" | "blocks">,
+): string[][] {
+  const { priority, progress, blockedBy, blocks } = job;
   return [
+    ...(blockedBy === undefined ? [] : [["behind", `dead job ${blockedBy}`]]),
+    ...(blocks === undefined ? [] : [["blocks", counted(blocks, "job")]]),
     ...(priority === undefined ? [] : [["priority", priority]]),
     ...(progress === undefined ? [] : [["progress", JSON.stringify(progress)]]),
   ];
@@ -154,6 +173,8 @@ export function jobJson(job: Listed & Partial<Job>): string {
     priority,
     progress,
     outcome,
+    blockedBy: job.blockedBy,
+    blocks: job.blocks,
   });
   return `${recordLine(job).slice(0, -1)},${fields.slice(1)}`;
 }

@@ -28,13 +28,14 @@ import {
 import { showHistory, showJob } from "./job-details.js";
 import type { Print } from "./job-details.js";
 import { notePartition, noteQueues } from "../kafka/partition-notes.js";
+import { boundsOf } from "../records/ranges.js";
 import { escapeLine, finishedLine, jobJson, jobLine, queueLines, statusLines } from "./lines.js";
 import { queueSettingFlags, settingsOf } from "./flags.js";
 import { planWork, workFlags } from "./work/work.js";
 
 const settingFlags = {
   ...queueSettingFlags,
-  from: { ...textFlag, describe: "set, if new: earliest, latest or an offset" },
+  from: { ...textFlag, describe: "rewind, set if new: earliest, latest, offset, time" },
 } as const;
 
 const jobFlags = {
@@ -44,14 +45,14 @@ const jobFlags = {
   error: { ...textFlag, describe: "Select dead jobs whose error contains this string" },
   all: { boolean: true, describe: "retry, drop: all jobs; list: all logs" },
   delayed: { boolean: true, describe: "retry, drop: delayed jobs, not dead ones" },
-  state: { ...textFlag, describe: "drop: dead, delayed, waiting, active or any" },
+  state: { ...textFlag, describe: "drop: dead, delayed, waiting, blocked, active, any" },
   wait: { ...textFlag, describe: "job: how long to wait for it to end, such as 30s" },
   before: { ...textFlag, describe: "finished: only jobs below this offset" },
   limit: { ...textFlag, describe: "How many to list; default all, or 100 for finished" },
 } as const;
 
 const anyCount = { min: 0, max: Number.MAX_SAFE_INTEGER };
-const listedStates = ["waiting", "active", "delayed", "dead"] as const;
+const listedStates = ["waiting", "active", "delayed", "blocked", "dead"] as const;
 
 /** Each action with the flags that it takes. */
 const actions = {
@@ -61,6 +62,7 @@ const actions = {
   delete: [],
   pause: [],
   resume: [],
+  rewind: ["from"],
   work: Object.keys(workFlags),
   job: ["wait", "key", "results"],
   history: ["key"],
@@ -69,6 +71,7 @@ const actions = {
   active: ["offset", "key", "key-prefix", "limit"],
   dead: ["offset", "key", "key-prefix", "error", "limit"],
   delayed: ["offset", "key", "key-prefix", "limit"],
+  blocked: ["offset", "key", "key-prefix", "limit"],
   retry: ["offset", "key", "key-prefix", "error", "all", "delayed"],
   drop: ["offset", "key", "key-prefix", "error", "all", "delayed", "state"],
 };
@@ -87,6 +90,7 @@ export const queuesCommand: ProglogCommand = {
     ["proglog queues dead senders --log emails", "the dead-letter queue (DLQ)"],
     ["proglog queues retry senders --key ann", "retry this key's dead jobs"],
     ["proglog queues retry q --key-prefix acme/", "retry one tenant's dead jobs"],
+    ["proglog queues rewind billing --from -2h", "run the last two hours again"],
     ["proglog queues drop senders --delayed --all", "cancel all delayed jobs"],
     ["proglog queues drop q --state any --key ann", "cancel all jobs with this key"],
   ],
@@ -160,16 +164,17 @@ function planOf(split: SplitArguments) {
   if ("state" in split && "delayed" in split) {
     throw new UsageError("Use either --state or --delayed.");
   }
-  const from = textOf(split, "from");
+  const from = boundsOf(split, "from");
+  // This refuses a list of offsets.
+  from?.(1, 0);
+  if (action === "rewind" && from === undefined)
+    throw new UsageError("queues rewind needs --from, such as --from earliest or --from -2h.");
   return {
     action,
     selection,
     name: typeof name === "string" ? name : "",
     settings: settingsOf(split),
-    from:
-      from === undefined || from === "earliest" || from === "latest"
-        ? from
-        : offsetOf("from", from),
+    from,
     job: jobOf(split, action),
     waitMs: durationOf(split, "wait", queueRanges.delayMs),
     before: integerOf(split, "before", anyCount),
@@ -197,7 +202,7 @@ function selectionOf(split: SplitArguments) {
   const isDead = !isOn(split, "delayed") && (textOf(split, "state") ?? "dead") === "dead";
   if (error !== undefined && !isDead) throw new UsageError("--error selects only dead jobs.");
   return {
-    ...(offsets.length > 0 && { offsets: offsets.map((one) => offsetOf("offset", one.trim())) }),
+    ...(offsets.length > 0 && { offsets: offsets.map((one) => offsetOf(one.trim())) }),
     ...(key !== undefined && { key }),
     ...(keyPrefix !== undefined && { keyPrefix }),
     ...(error !== undefined && { error }),
@@ -219,8 +224,8 @@ function jobOf({ job, key }: SplitArguments, action: Action): number | undefined
   );
 }
 
-function offsetOf(flag: string, text: string): number {
-  return integerOf({ [flag]: text }, flag, anyCount) ?? 0;
+function offsetOf(text: string): number {
+  return integerOf({ offset: text }, "offset", anyCount) ?? 0;
 }
 
 type Plan = ReturnType<typeof planOf>;
@@ -239,7 +244,8 @@ async function printQueues(queues: readonly QueueStatus[], print: Print): Promis
 
 async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   const { client, logName, timeoutMs, stopping: signal, context } = session;
-  const { action, name, settings, from } = plan;
+  const { action, name, settings } = plan;
+  const from = plan.from?.(1, session.clock.wallNow())[0];
   const limits = { timeoutMs, signal };
   const log = client.log(logName);
   const queues = await log.queues(limits);
@@ -256,6 +262,10 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
     const asked = { ...plan, queue: before, job: plan.job ?? { key: plan.selection.key ?? "" } };
     return (action === "job" ? showJob : showHistory)(asked, session, print);
   }
+  if (action === "rewind" && from !== undefined) {
+    const after = await log.queue(name, { create: false }).rewind(from, limits);
+    return print(JSON.stringify(after), [`rewound ${name}`, ...statusLines(after)]);
+  }
   const queue = log.queue(name, { ...settings, from, create: action === "set" });
   if (action === "delete") {
     await queue.delete(limits);
@@ -270,7 +280,8 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
     return print(json, [`created ${name}`, ...statusLines(after)]);
   }
   await print(JSON.stringify(after), statusLines(after));
-  if (from !== undefined) context.complain(`--from is ignored, because ${name} exists.`);
+  if (from !== undefined)
+    context.complain(`--from is ignored, because ${name} exists. Use queues rewind.`);
   if (
     Object.entries(wanted).every(
       ([setting, value]) => (Reflect.get(before, setting) ?? null) === value,

@@ -83,6 +83,8 @@ export function queueReset(
   wanted: WantedQueue,
 ): Difference | undefined {
   const difference = queueDifference(log, old, { ...prunedDefaults, ...wanted });
+  if (difference && wanted.order === undefined && (old.blocked ?? 0) > 0)
+    return { ...difference, danger: "Without order, blocked jobs overtake the dead ones." };
   const isSooner = wanted.deadMs === undefined && old.deadMs > deadJobsHoldMs;
   const danger = "Without deadMs, retention can delete dead jobs sooner.";
   return difference && isSooner && old.dead > 0 ? { ...difference, danger } : difference;
@@ -102,8 +104,8 @@ export function queueDeletion(old: QueueStatus): Difference {
   const own = Object.entries(old).filter(
     ([name, value]) => name in prunedDefaults && value !== Reflect.get(prunedDefaults, name),
   );
-  const counts = (["waiting", "active", "delayed", "dead"] as const)
-    .filter((state) => old[state] > 0)
+  const counts = (["waiting", "active", "delayed", "blocked", "dead"] as const)
+    .filter((state) => (old[state] ?? 0) > 0)
     .map((state) => `${old[state]} ${state}`);
   const danger = `Deleting the queue drops its jobs: ${counts.join(", ")}.`;
   return { ...deletionOf(own), ...(counts.length > 0 && { danger }) };

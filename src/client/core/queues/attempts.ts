@@ -8,6 +8,7 @@ import { queueRanges } from "../../../common/api/queues/queues.js";
 import type { Clock } from "../../../common/clock.js";
 import { formatValue } from "../../../common/format-value.js";
 import { SmallSet } from "../../../common/small-map.js";
+import { newStorage } from "../async-storage.js";
 import { errorIn, messageIn } from "../error-context.js";
 import { hasCode, invalid } from "../errors.js";
 import { failureOf } from "./failure.js";
@@ -48,6 +49,8 @@ export class Attempts<Job extends AnyJob> {
   readonly #running = new SmallSet<HeldJob<Job>>();
   /** Attempts that have ended, and keep their slots until they are settled. The oldest first. */
   readonly #settling = new Set<HeldJob<Job>>();
+  /** The attempt whose handler has called the current code. */
+  readonly #caller = newStorage<HeldJob<Job>>();
 
   constructor(parts: AttemptsParts<Job>) {
     this.#parts = parts;
@@ -81,7 +84,9 @@ export class Attempts<Job extends AnyJob> {
     }
     try {
       this.#addData(held.job);
-      value = await handler(held.job);
+      value = await (this.#caller
+        ? this.#caller.run(held, () => handler(held.job))
+        : handler(held.job));
     } catch (error) {
       thrown = { error };
     }
@@ -98,6 +103,12 @@ export class Attempts<Job extends AnyJob> {
     if (prefetch.ran(held.job, clock.now() - startMs, mayFreeUrgent(held.job)))
       this.#settling.add(held);
     this.#end(held, thrown);
+  }
+
+  /** Returns a function that says whether the handler which called this method is still running. */
+  watchCaller(): () => boolean {
+    const held = this.#caller?.getStore();
+    return () => held !== undefined && this.#running.has(held);
   }
 
   /** Aborts the handler of a cancelled job, and waits at most `stopMs` for it. */

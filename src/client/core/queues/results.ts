@@ -1,7 +1,8 @@
 /**
  * Stores the return values of job handlers in a results log, and looks them up there.
  *
- * Invariant: a result is appended in the commit that finishes its job, so a job has at most one.
+ * Invariant: a result is appended in the commit that finishes its job, so a job has at most one,
+ * unless its queue is rewound.
  */
 import { eventIn } from "../../../common/api/queues/job-events.js";
 import { resultHeader } from "../../../common/api/queues/job-results.js";
@@ -206,8 +207,10 @@ export class Results {
     let found: Found;
     for await (const record of records) {
       if (record.headers[resultHeader] !== name || (record.timestampMs ?? 0) < fromMs) continue;
-      if (!this.#mayBeEvent(record, job)) return record;
-      found = "unsure";
+      if (this.#mayBeEvent(record, job)) found ??= "unsure";
+      // A job has another result after each rewind, and the last one counts.
+      else if (job.key === undefined || this.#queue()?.rewoundAtMs !== undefined) found = record;
+      else return record;
     }
     return found;
   }

@@ -5,6 +5,8 @@
  * Only `AsyncLocalStorage` can distinguish such a write from an unrelated concurrent one
  * (ADR-0110). It also shows which calls finish a transaction's work, and needn't queue (ADR-0122).
  */
+import { newStorage } from "../async-storage.js";
+import type { Storage } from "../async-storage.js";
 import type { Calls } from "../calls.js";
 import { messageIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
@@ -14,40 +16,9 @@ interface Run {
   readonly calls: Calls;
 }
 
-/**
- * An `AsyncLocalStorage`. Its value lists the transaction runs, of any client, from within which
- * the current code was called.
- */
-interface Storage {
-  run<T>(runs: readonly Run[], work: () => T): T;
-  getStore(): readonly Run[] | undefined;
-}
-
-interface StorageModule {
-  readonly AsyncLocalStorage?: new () => Storage;
-}
-
-interface Platform extends StorageModule {
-  readonly process?: {
-    readonly getBuiltinModule?: (name: "node:async_hooks") => StorageModule | undefined;
-  };
-}
-
 const running = new Set<Run>();
-let storage: Storage | undefined;
-
-/** Looks up `AsyncLocalStorage` at run time, because an import would fail in browsers. */
-function newStorage(): Storage | undefined {
-  const platform = globalThis as Platform;
-  try {
-    const { AsyncLocalStorage } =
-      platform.process?.getBuiltinModule?.("node:async_hooks") ?? platform;
-    return AsyncLocalStorage && new AsyncLocalStorage();
-  } catch {
-    // Some edge runtimes provide stubs that throw.
-    return undefined;
-  }
-}
+/** Lists the transaction runs, of any client, from within which the current code was called. */
+let storage: Storage<readonly Run[]> | undefined;
 
 function enclosingRuns(): Run[] {
   return storage?.getStore()?.filter((run) => running.has(run)) ?? [];

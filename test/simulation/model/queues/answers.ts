@@ -41,6 +41,8 @@ export class Answers {
     const { answer, beganAt } = asked.call;
     const queue = this.#queueOf(asked);
     if (answer === undefined || queue === undefined) return;
+    // Such a job keeps its outcome from before the rewind.
+    if (offset < (queue.row.rewound?.from ?? 0)) return;
     const { state, outcome } = answer.value;
     const events = queue.eventsOf(offset);
     // job-history.ts checks the outcome that the table had. A trim may have passed the job since.

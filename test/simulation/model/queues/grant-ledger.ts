@@ -3,15 +3,16 @@
  * once an answer has it, because a deposed leader goes on granting until it tries to answer.
  */
 import { optionalQueueDefaults } from "../../../../src/common/api/queues/settings.js";
-import type { Taken } from "../../../../src/common/api/queues/queues.js";
+import type { QueueSettings, Taken } from "../../../../src/common/api/queues/queues.js";
 import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
 import { Holders } from "../../../../src/service/queues/holders.js";
 import type { Lease } from "../../../../src/service/queues/leases.js";
 import { Processes } from "../../../../src/service/queues/processes.js";
 import type { Simulation } from "../../../../src/testing/simulation.js";
 import { isSuspect } from "./queue-ledger.js";
+import type { TrueQueue } from "./queue-ledger.js";
 
-export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
+export interface Grant extends Pick<Lease, "queue" | "offset" | "term" | "rewinds"> {
   /** Terms start again in a restored cluster. */
   readonly clusterId: string;
   /** Its place among all grants of the run. */
@@ -21,7 +22,7 @@ export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
   readonly leaderMs: number;
   readonly trueMs: number;
   /** The settings that the leader had applied. */
-  readonly limits: typeof optionalQueueDefaults;
+  readonly limits: typeof optionalQueueDefaults & Pick<QueueSettings, "order">;
   /** The queue's leases at its leader, including this one. */
   readonly leaseCount: number;
   /** True if it is for the last attempt of a suspect of a crash. */
@@ -48,9 +49,9 @@ export class GrantLedger {
   }
 
   /** The grants of a queue that were sent to a worker, oldest first. */
-  answered(queue: number): Grant[] {
+  answered({ id, rewinds }: Pick<TrueQueue, "id" | "rewinds">): Grant[] {
     return [...this.all.values()].filter(
-      (grant) => grant.queue === queue && grant.answeredAt < Infinity,
+      (grant) => grant.queue === id && grant.rewinds === rewinds && grant.answeredAt < Infinity,
     );
   }
 
@@ -120,6 +121,7 @@ export class GrantLedger {
       : undefined;
     this.all.set(text, {
       queue: queue.queue,
+      rewinds: lease.rewinds,
       offset,
       term,
       clusterId: parts.replica.state.clusterId,

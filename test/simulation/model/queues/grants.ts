@@ -8,7 +8,7 @@ import type { TrueQueue } from "./queue-ledger.js";
 import { tenantIn } from "./tenants.js";
 
 export function judgeGrants(scene: Scene, queue: TrueQueue): void {
-  const grants = scene.ledger.grants.answered(queue.id);
+  const grants = scene.ledger.grants.answered(queue);
   for (const [nth, grant] of grants.entries()) {
     const { offset, at, term, limits, leaseCount } = grant;
     const { activeMax, startsMax, startsPerMs } = limits;

@@ -14,10 +14,11 @@ import { isEnd, isNoJob, isSuspect } from "./queue-ledger.js";
 import type { JobEvent, TrueQueue } from "./queue-ledger.js";
 import { nameOf } from "./runs.js";
 import type { Run, Runs } from "./runs.js";
+import { isAlwaysStrict, isErased } from "./strict.js";
 
-/** A call that may delete a queue, or change its jobs. */
+/** A call that may delete or rewind a queue, or change its jobs. */
 export interface Order {
-  readonly type: "delete" | "retryDead" | "dropDead" | "runNow" | "cancel";
+  readonly type: "delete" | "rewind" | "retryDead" | "dropDead" | "runNow" | "cancel";
   readonly handle: Handle;
   readonly name: string;
   readonly call: Call;
@@ -89,8 +90,9 @@ export class JobHistory {
       const what = `counts ${counted} done, skipped, parked and dead jobs`;
       world.violate("job-count", `${String(queue)} ${what}, but has ${truth}`);
     }
-    if (queue.deletedAt === Infinity || this.ordersFor(queue, "delete", queue.deletedAt).length > 0)
-      return;
+    if (queue.isRewound) world.count("queues-rewound");
+    const ends = this.ordersFor(queue, queue.isRewound ? "rewind" : "delete", queue.deletedAt);
+    if (queue.deletedAt === Infinity || ends.length > 0) return;
     world.violate(
       "unasked",
       `no call explains that ${String(queue)} went at step ${queue.deletedAt}`,
@@ -156,6 +158,12 @@ export class JobHistory {
         return (
           isEnd(event) && this.#isBetween(event.parked?.atMs, record.timestampMs, event.wallMs)
         );
+      case "block": {
+        const { after = Infinity } = event.parked ?? {};
+        const dead = queue.eventsOf(after).findLast(({ at }) => at <= event.at);
+        this.#scene.world.count("jobs-blocked");
+        return after < record.offset && queue.log.records[after]?.key === record.key && isEnd(dead);
+      }
       case "fail":
         return !wasDead && this.#isFailure(change);
       case "run":
@@ -163,13 +171,22 @@ export class JobHistory {
       case "drop": {
         if (!wasDead) return isOrdered("cancel");
         const dropMs = (before?.parked?.atMs ?? 0) + queue.settingsAt(event.at).deadMs;
-        return isOrdered("dropDead") || this.#isBetween(event.wallMs, dropMs, Infinity);
+        // With strict order, a cancellation drops the dead jobs last.
+        if (isOrdered("dropDead") || this.#isCancelled(change)) return true;
+        const mayExpire = record.key === undefined || !isAlwaysStrict(queue);
+        return mayExpire && this.#isBetween(event.wallMs, dropMs, Infinity);
       }
       case "cancel":
         return isNoJob(record, event.at) || this.#isCancelled(change) || this.#isReplaced(change);
+      case "keep":
       case "pass":
         return record.at <= queue.createdAt;
       case "skip":
+        if (
+          queue.settings.some(({ order }) => order === "strict") &&
+          isErased(queue, record, event.at + 1)
+        )
+          return true;
         return queue.log.hasHadSizeLimit || record.removed?.index === event.index;
     }
   }

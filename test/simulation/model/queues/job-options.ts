@@ -71,7 +71,7 @@ export class JobOptions {
     // A cancellation keeps its jobs from starting, even if it's never applied.
     if (this.#plan.controls !== undefined) return;
     for (const queue of ledger.queues.all.values())
-      for (const grant of ledger.grants.answered(queue.id)) this.#judgeGrant(queue, grant);
+      for (const grant of ledger.grants.answered(queue)) this.#judgeGrant(queue, grant);
   }
 
   #judgeAdded({ handle, queue: { name }, job, nth, call }: Added): void {

@@ -25,6 +25,8 @@ export interface QueuePlan {
   /** Whether jobs have ids, priorities, their own attempts, and results that handlers return. */
   readonly hasJobOptions?: boolean;
   readonly hasEvents?: boolean;
+  /** Whether operators rewind queues. */
+  readonly rewinds?: boolean;
 }
 
 /** Adds queues to a plan of the model. */

@@ -9,6 +9,7 @@ import type { TrueRecord } from "../ledger.js";
 import { isSuspect } from "./queue-ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
 import type { Run, Runs } from "./runs.js";
+import { deadBefore } from "./strict.js";
 
 /**
  * Enough for an election, for the leases of dead workers, and for a client to give up on broken
@@ -88,7 +89,11 @@ export class Progress {
   /** The unfinished jobs that wait for no other job of their key. */
   #next(): TrueRecord[] {
     const queue = this.#queue;
-    const jobs = queue.unfinished().flatMap((offset) => queue.log.records[offset] ?? []);
+    const isStrict = queue.settings.at(-1)?.order === "strict";
+    const jobs = queue
+      .unfinished()
+      .flatMap((offset) => queue.log.records[offset] ?? [])
+      .filter((job) => !isStrict || deadBefore(queue, job) === undefined);
     if (queue.settings.at(-1)?.order === "none") return jobs;
     const isRetry = ({ offset }: TrueRecord): boolean =>
       queue.eventsOf(offset).at(-1)?.parked?.state === "retry";
@@ -112,7 +117,7 @@ export class Progress {
     const { parked, cause } = this.#queue.eventsOf(record.offset).at(-1) ?? {};
     if (!world.wallClocks.areTrusted)
       return parked === undefined && !this.#runs.delays.has(record.value);
-    if (cause === "run") return true;
+    if (cause === "run" || parked?.state === "behind") return true;
     const dueMs = parked?.state === "retry" ? parked.atMs : this.#runs.dueMs(record, record.wallMs);
     return dueMs <= ledger.wallMs;
   }

@@ -5,13 +5,26 @@
 import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues/queues.js";
 import { crashError, expiryError } from "../../../../src/service/queues/crashes.js";
 import { QueueTable } from "../../../../src/state-machine/queues/table.js";
-import type { Queue, QueueChange } from "../../../../src/state-machine/queues/table.js";
+import type { JobStep, Queue, QueueChange } from "../../../../src/state-machine/queues/table.js";
 import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
 import type { Moment, TrueLog, TrueRecord } from "../ledger.js";
 
-/** `result` is an append with `after`, `skip` a trim or an erasure, and `pass` a late `from`. */
+/**
+ * `result` is an append with `after`, and `skip` a trim or an erasure. A late `from` or a rewind can
+ * `pass` a job, and a rewind can `keep` an earlier one.
+ */
 export type Cause =
-  "done" | "result" | "park" | "fail" | "run" | "drop" | "cancel" | "skip" | "pass";
+  | "done"
+  | "result"
+  | "park"
+  | "block"
+  | "fail"
+  | "run"
+  | "drop"
+  | "cancel"
+  | "skip"
+  | "pass"
+  | "keep";
 
 export interface JobEvent extends Moment {
   readonly cause: Cause;
@@ -23,6 +36,7 @@ export interface JobEvent extends Moment {
   readonly wallMs: number;
 }
 
+/** A rewind ends one of these, and starts another with the same id. They share their settings. */
 export class TrueQueue {
   readonly id: number;
   readonly log: TrueLog;
@@ -30,25 +44,34 @@ export class TrueQueue {
   /** The offset of its first job. */
   readonly from: number;
   /** All settings that it has had, oldest first. */
-  readonly settings: (QueueSettings & { readonly at: number })[] = [];
+  readonly settings: (QueueSettings & { readonly at: number })[];
+  readonly rewinds: number | undefined;
   /** The changes of each job, by offset. */
   readonly events = new Map<number, JobEvent[]>();
   /** The changes that decide whose options count. A `look` creates a queue without any. */
   readonly uses: string[] = [];
+  /** When it was deleted, or ended by a rewind. */
   deletedAt = Infinity;
+  isRewound = false;
   /** The state machine's own view, after the newest change. */
   row: Queue;
 
-  constructor(row: Queue, log: TrueLog) {
+  readonly #startedAt: number;
+
+  /** @param before The queue that was rewound to make this one. */
+  constructor(row: Queue, log: TrueLog, before?: TrueQueue) {
+    this.settings = before?.settings ?? [];
+    this.rewinds = row.rewound?.count;
+    this.#startedAt = before?.deletedAt ?? -Infinity;
     this.id = row.queue;
     this.log = log;
     this.name = row.name;
-    this.from = row.jobs.floor;
+    this.from = Math.min(row.jobs.floor, before?.from ?? Infinity);
     this.row = row;
   }
 
   get createdAt(): number {
-    return this.settings[0]?.at ?? Infinity;
+    return Math.max(this.#startedAt, this.settings[0]?.at ?? Infinity);
   }
 
   get isLive(): boolean {
@@ -81,8 +104,18 @@ export class TrueQueue {
   }
 
   toString(): string {
-    return `queue ${this.name} (id ${this.id}) of ${String(this.log)}`;
+    const rewinds = this.rewinds === undefined ? "" : `, rewind ${this.rewinds}`;
+    return `queue ${this.name} (id ${this.id}${rewinds}) of ${String(this.log)}`;
   }
+}
+
+/** The state of a job before a rewind's start, if that is dead, blocked or delayed. */
+function keptByRewind(queue: TrueQueue, offset: number): ParkedJob | undefined {
+  const parkedAt = (at: number): ParkedJob | undefined => queue.eventsOf(at).at(-1)?.parked;
+  const job = parkedAt(offset);
+  if (job?.after === undefined) return job?.state === "waiting" ? undefined : job;
+  const isStrict = queue.settings.at(-1)?.order === "strict";
+  return isStrict && parkedAt(job.after)?.state === "dead" ? job : undefined;
 }
 
 /** Returns true if the change has finished its job. */
@@ -107,7 +140,7 @@ export interface QueueLedgerParts {
 }
 
 export class QueueLedger {
-  /** By id. */
+  /** By id. Those that a rewind has ended have negative keys. */
   readonly all = new Map<number, TrueQueue>();
   readonly #parts: QueueLedgerParts;
   /** The table that is being changed. */
@@ -115,6 +148,13 @@ export class QueueLedger {
 
   constructor(parts: QueueLedgerParts) {
     this.#parts = parts;
+  }
+
+  /** The queue that has given a lease. */
+  of(lease: Pick<JobStep, "queue" | "rewinds"> | undefined): TrueQueue | undefined {
+    return this.all
+      .values()
+      .find(({ id, rewinds }) => id === lease?.queue && rewinds === lease.rewinds);
   }
 
   live(): TrueQueue[] {
@@ -140,7 +180,7 @@ export class QueueLedger {
     const use = (table: QueueTable): QueueTable => (this.#table = table);
     tables.apply = function (change, timestampMs) {
       const answer = apply.call(use(this), change, timestampMs);
-      if (answer.count === 0 && ["create", "adopt"].includes(change.type)) return answer;
+      if (answer.count === 0 && ["create", "adopt", "rewind"].includes(change.type)) return answer;
       if (answer.queue !== undefined) noteChange(answer.queue, this.get(answer.queue), change);
       return answer;
     };
@@ -164,6 +204,17 @@ export class QueueLedger {
     if (moment === undefined) return;
     const queue = this.all.get(id) ?? (row && new TrueQueue(row, this.#parts.logOf(row.log)));
     if (queue === undefined) return;
+    if (change.type === "rewind" && row !== undefined) {
+      Object.assign(queue, { deletedAt: moment.at, isRewound: true });
+      const next = new TrueQueue(row, queue.log, queue);
+      next.uses.push("create");
+      for (let offset = next.from; offset < row.jobs.floor; offset += 1) {
+        const parked = keptByRewind(queue, offset);
+        next.events.set(offset, [{ ...moment, cause: parked ? "keep" : "pass", parked }]);
+      }
+      this.all.set(-this.all.size, queue).set(id, next);
+      return;
+    }
     this.all.set(id, queue);
     if (row === undefined) queue.deletedAt = moment.at;
     else if (change.type === "set" || queue.settings.length === 0) {
@@ -176,7 +227,14 @@ export class QueueLedger {
       queue.settings[0] = { ...row.settings, at: queue.createdAt };
       this.#noteJobs(row, "pass", [...queue.log.records.keys()].slice(queue.from));
     }
-    if ("offsets" in change) this.#noteJobs(row, change.type, change.offsets);
+    if ("isErased" in change) this.#noteJobs(row, "skip", change.offsets);
+    else if ("offsets" in change) this.#noteJobs(row, change.type, change.offsets);
+    else if (change.type === "block")
+      this.#noteJobs(
+        row,
+        "block",
+        change.jobs.map(([offset]) => offset),
+      );
     else if ("jobs" in change) {
       const offsets = change.jobs.map((job) => ("offset" in job ? job : job[1]).offset);
       // With events, a job whose delay is invalid is parked by a failure that uses no attempt.

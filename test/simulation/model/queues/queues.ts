@@ -20,6 +20,7 @@ import { Progress } from "./progress.js";
 import type { TrueQueue } from "./queue-ledger.js";
 import { Runs } from "./runs.js";
 import type { Delay } from "./runs.js";
+import { deadBefore } from "./strict.js";
 import { Worker } from "./workers.js";
 import type { WorkerParts } from "./workers.js";
 
@@ -75,6 +76,12 @@ export function queues(scene: Scene): Feature {
         },
         history: { weight: 12, run: async (program) => office.history(program) },
       }),
+      ...(plan.rewinds === true && {
+        rewind: { weight: 4, isEssential: true, run: async (program) => office.rewind(program) },
+      }),
+      ...(plan.settings.order === "strict" && {
+        work: { weight: 40, isLong: true, isEssential: true, run: work },
+      }),
       delete: {
         weight: 0.8,
         run: async (program) => office.order(program, office.any(program), "delete"),
@@ -120,6 +127,7 @@ class Office {
     this.#options.judge();
     if (this.#plan.hasEvents === true) this.events.judge();
     for (const queue of this.#scene.ledger.queues.all.values()) {
+      if (queue.isRewound) continue;
       this.#settings.judge(queue);
       if (queue.deletedAt === Infinity) continue;
       const deletions = this.#history.ordersFor(queue, "delete", queue.deletedAt);
@@ -266,8 +274,9 @@ class Office {
       return;
     }
     const leaseMs = random.pick([150, this.#plan.settings.leaseMs, 1500]);
+    const strict = this.#plan.settings.order === "strict" ? (["strict", "strict"] as const) : [];
     const settings = this.#plan.reorders
-      ? { order: random.pick(["key", "none"] as const) }
+      ? { order: random.pick(["key", "none", ...strict] as const) }
       : { leaseMs };
     await this.#change(program, place, settings);
   }
@@ -343,10 +352,20 @@ class Office {
     await this.order(program, place, type, selection);
   }
 
+  async rewind(program: Program): Promise<void> {
+    const { handle, queue } = this.any(program);
+    const { random } = program;
+    const from = random.pick(["earliest", -3, this.#anyOffset(program, handle)] as const);
+    const what = `rewind to ${from} of ${queue.name} through ${String(handle)}`;
+    const call = program.begin(what, queue.rewind(from));
+    this.#history.orders.push({ type: "rewind", handle, name: queue.name, call });
+    await call.ended;
+  }
+
   async order(
     program: Program,
     { handle, queue }: QueueRef,
-    type: Order["type"],
+    type: Exclude<Order["type"], "rewind">,
     selection: Pick<Order, "offsets" | "key" | "state"> = {},
   ): Promise<void> {
     const what = `${type} ${JSON.stringify(selection)} of ${queue.name} through ${String(handle)}`;
@@ -372,15 +391,15 @@ class Office {
     const queue = ledger.queues.all.get(status.id);
     if (queue === undefined) return world.violate("stranger", `there is no queue ${status.id}`);
     handle.used(queue.log, "a status");
-    if (!queue.isLive) return;
-    const { waiting, active, delayed, dead, done, skipped } = status;
+    if (!queue.isLive || (queue.rewinds !== undefined && queue.createdAt >= beganAt)) return;
+    const { waiting, active, delayed, blocked = 0, dead, done, skipped } = status;
     const records = queue.log.records.slice(queue.from);
     const oldCount = records.filter(({ at }) => at < beganAt).length;
     const ranges = [
       [done, queue.count(["done", "result"], beganAt), queue.count(["done", "result"])],
       [skipped, queue.count(["skip"], beganAt), queue.count(["skip"])],
       [
-        waiting + active + delayed + dead + done + skipped,
+        waiting + active + delayed + blocked + dead + done + skipped,
         oldCount - queue.count(["drop", "cancel", "pass"]),
         records.length - queue.count(["drop", "cancel", "pass"], beganAt),
       ],
@@ -431,7 +450,7 @@ class Office {
       if (!mayStart || activeMax === 1 || tenantActiveMax === 1) known.worker.goOn();
       return;
     }
-    const isSlow = this.#scene.world.plan.badDay && queue.settings.at(-1)?.order === "key";
+    const isSlow = this.#scene.world.plan.badDay && queue.settings.at(-1)?.order !== "none";
     // A worker takes over its client's option `results`, which may name a log that is gone.
     const own = this.#plan.hasJobOptions === true ? program.spawn() : program;
     const worker = this.#start(own, this.#asStored(own, queue), true, isSlow ? busyKey : undefined);
@@ -440,7 +459,8 @@ class Office {
 
   /**
    * Removes only what may rightly hold up a queue: a pause, a low limit, a far due time, too many
-   * dead jobs, and a lease that may end before the worker's answer can arrive.
+   * dead jobs, a dead job that blocks others, and a lease that may end before the worker's answer
+   * can arrive.
    */
   async #clear(program: Program, queue: TrueQueue, place: QueueRef): Promise<void> {
     const { ledger, world } = this.#scene;
@@ -460,6 +480,12 @@ class Office {
     if (isFull && queue.parked().some(({ state }) => state === "dead")) {
       await this.order(program, place, "dropDead");
     }
+    const isBlocked = (offset: number): boolean =>
+      queue.log.records
+        .slice(offset, offset + 1)
+        .some((job) => deadBefore(queue, job) !== undefined);
+    if (queue.settings.at(-1)?.order === "strict" && queue.unfinished().some(isBlocked))
+      await this.order(program, place, program.random.pick(["retryDead", "dropDead"] as const));
     const isFar = ({ state, offset }: { state: string; offset: number }): boolean => {
       const record = queue.log.records[offset];
       if (!world.wallClocks.areTrusted) return state === "delayed" || state === "retry";

@@ -10,7 +10,8 @@ import type { TrueRecord } from "../ledger.js";
 import type { Write } from "../writes.js";
 import type { Grant } from "./grant-ledger.js";
 import { isEnd, isNoJob } from "./queue-ledger.js";
-import type { TrueQueue } from "./queue-ledger.js";
+import type { JobEvent, TrueQueue } from "./queue-ledger.js";
+import { deadBefore, isAlwaysStrict, isErased } from "./strict.js";
 import { isGone, tenantIn } from "./tenants.js";
 
 export type Ending =
@@ -54,7 +55,7 @@ export class Runs {
     return this.all.filter(
       (each) =>
         each.heldUntil === Infinity &&
-        each.queue === queue &&
+        each.queue.id === queue.id &&
         each.grant.clusterId === grant.clusterId &&
         // A handler may go on after its own result has finished the job.
         !this.hasResult(each),
@@ -82,6 +83,7 @@ export class Runs {
     const { queue, record, worker } = run;
     const overtaken = this.overtaken(queue, record, Infinity);
     if (overtaken !== undefined) this.#violate("job-order", run, `before job ${overtaken}`);
+    if (run.grant.limits.order === "strict") this.#checkStrict(run);
     if (record.offset < queue.from) this.#violate("job-state", run, "before its first job");
     if (isNoJob(record, run.grant.at - 1)) this.#violate("job-state", run, "but it is no job");
     const paused = [
@@ -101,8 +103,10 @@ export class Runs {
 
   /** Returns an earlier job of the record's key that wasn't finished at a step, but had to be. */
   overtaken(queue: TrueQueue, record: TrueRecord, at: number): number | undefined {
+    // With strict order, a job that has died still comes first, until it's done or dropped.
+    const isOver = isAlwaysStrict(queue) ? ({ parked }: JobEvent) => parked === undefined : isEnd;
     const hasEnded = ({ offset }: TrueRecord): boolean =>
-      queue.eventsOf(offset).some((event) => event.at <= at && isEnd(event));
+      queue.eventsOf(offset).some((event) => event.at <= at && isOver(event));
     if (!isOrdered(queue) || record.key === undefined) return;
     const hasLevels = queue.settings.some((settings) => settings.priorities);
     return queue.log.records
@@ -112,6 +116,15 @@ export class Runs {
       .find(
         (other) => other.key === record.key && !this.delays.has(other.value) && !hasEnded(other),
       )?.offset;
+  }
+
+  /** Unlike `overtaken`, this also covers delayed jobs, and queues whose order has changed. */
+  #checkStrict(run: Run): void {
+    const { queue, record, grant } = run;
+    const dead = deadBefore(queue, record, grant.at);
+    if (dead !== undefined) this.#violate("job-order", run, `while job ${dead} is dead`);
+    if (isAlwaysStrict(queue) && isErased(queue, record, grant.at))
+      this.#violate("job-state", run, "although its key is being erased");
   }
 
   #checkState(run: Run): void {
@@ -140,7 +153,9 @@ export class Runs {
     const { ledger, world } = this.#scene;
     const events = queue.eventsOf(record.offset).filter(({ cause }) => cause !== "skip");
     const last = events.at(-1);
-    const isHurried = events.some(({ cause }) => cause === "run");
+    const isHurried = events.some(
+      ({ cause, parked }) => cause === "run" || (cause === "keep" && parked?.state !== "delayed"),
+    );
     const retryMs = last?.cause === "fail" ? (last.parked?.atMs ?? 0) : 0;
     const earlyMs = Math.max(isHurried ? 0 : this.dueMs(record), retryMs) - ledger.wallMs;
     if (earlyMs > world.wallClocks.slackMs)
@@ -188,7 +203,7 @@ export class Runs {
 
 /** Jobs that were given out without an order may end at any later time. */
 function isOrdered({ settings }: TrueQueue): boolean {
-  return settings.every(({ order }) => order === "key");
+  return settings.every(({ order }) => order !== "none");
 }
 
 export function nameOf({ worker, queue, record, attempt, beganAt }: Run): string {

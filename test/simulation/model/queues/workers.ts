@@ -120,7 +120,7 @@ export class Worker {
     const { offset, key, attempt } = job;
     const lease = heldJobOf(job)?.lease ?? "";
     this.#note(`starts attempt ${attempt} of job ${offset}, key ${key ?? "none"}, lease ${lease}`);
-    const queue = ledger.queues.all.get(parseLease(lease)?.queue ?? 0);
+    const queue = ledger.queues.of(parseLease(lease));
     const record = queue?.log.records[offset];
     if (
       queue?.name !== this.#parts.queue.name ||

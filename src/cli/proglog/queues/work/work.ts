@@ -12,7 +12,7 @@ import type { SplitArguments } from "../../../proglog-node/node-flags.js";
 import type { RunCommand, Session } from "../../command.js";
 import { errorLineOf } from "../../error-line.js";
 import { exitCodes } from "../../exit-codes.js";
-import { durationOf, integerOf, textFlag, textOf, textsOf } from "../../flags.js";
+import { durationOf, integerOf, isOn, textFlag, textOf, textsOf } from "../../flags.js";
 import { notePartition } from "../../kafka/partition-notes.js";
 import { Program } from "./program.js";
 import { sharedOutputsOf } from "./shared-output.js";
@@ -23,6 +23,7 @@ export const workFlags = {
   "job-timeout": { ...textFlag, describe: "work: timeout per attempt, such as 10m" },
   results: { ...textFlag, describe: "job, work: the log that stores results" },
   grace: { ...textFlag, describe: "work: graceful shutdown timeout; default 30s" },
+  "until-drained": { boolean: true, describe: "work: exit when no job is waiting or active" },
 } as const;
 
 /** A timer can't wait much longer. */
@@ -46,6 +47,7 @@ function planOf(name: string, split: SplitArguments) {
     timeoutMs: durationOf(split, "job-timeout", { minimum: 1, maximum: timeMsMax }),
     graceMs: durationOf(split, "grace", { minimum: 0, maximum: timeMsMax }),
     results: textOf(split, "results"),
+    endsWhenDrained: isOn(split, "until-drained"),
   };
 }
 
@@ -89,6 +91,7 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
       warn("Stopping after the running jobs. A second signal kills them.");
       void worker?.close({ graceMs });
     });
+    if (plan.endsWhenDrained) void closeWhenDrained(worker, graceMs, onBroken);
     try {
       await worker.closed;
     } catch (error) {
@@ -102,6 +105,20 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
     await program.close();
     await Promise.race([outlets.stderr.written(), sleep(session.clock, lastWordsMs)]);
     process.off("SIGQUIT", quit);
+  }
+}
+
+async function closeWhenDrained(
+  worker: RunningWorker,
+  graceMs: number | undefined,
+  onBroken: (error: Error) => void,
+): Promise<void> {
+  try {
+    await worker.drained();
+    await worker.close({ graceMs });
+  } catch (error) {
+    // If the worker has ended first, `closed` says why.
+    if (error instanceof ProglogError) onBroken(error);
   }
 }
 

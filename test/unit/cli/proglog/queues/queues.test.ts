@@ -301,7 +301,7 @@ test.each(["show", "pause", "dead", "delete"])("queues %s creates no queue", asy
 test.each([
   ...["queues q", "queues show", "queues list q", "queues drop q", "queues pause q --key k"],
   ...["queues drop q --all --key k", "queues drop q --offset 1,", "queues set q --lease 30"],
-  ...["queues set q --order fifo", "queues set n --from now", "produce --delay 400d x"],
+  ...["queues set q --order fifo", "queues set n --from soon", "produce --delay 400d x"],
 ])("%s is a usage error", async (line) => {
   expect(await run(line)).toMatchObject({ code: exitCodes.usage, printed: "" });
 });
@@ -369,4 +369,29 @@ test("a job's history shows the cause of an error", async () => {
   await queue.job((await queue.add("job")).offset, { waitMs: 9000 });
   const { printed } = await run("queues history q 0");
   expect(printed).toContain("fetch failed, caused by Error: no such host");
+});
+
+test("blocked jobs are shown with their dead job, explained, dropped and rewound", async () => {
+  await run("queues set q --order strict --attempts 1");
+  await run("produce --key ann a b c");
+  const worker = cluster
+    .client()
+    .queue("q")
+    .work(() => Promise.reject(new Error("no")), { onError: () => undefined });
+  await worker.drained();
+  await worker.close();
+  expect((await run("queues")).printed).toMatch(/^default +q .* 2 blocked$/m);
+  expect((await run("queues show q")).printed).toMatch(/^blocked +2 jobs; retry or drop/m);
+  expect((await run("queues dead q")).printed).toMatch(/^0 .* blocks 2 jobs +no\n$/);
+  expect((await run("queues blocked q")).printed).toMatch(/^1 .* behind dead job 0\n2 .*\n$/);
+  expect(await json("queues blocked q --offset 2")).toMatchObject({ blockedBy: 0 });
+  const explained = (await run("status --explain")).printed.replace(/\s+/g, " ");
+  expect(explained).toContain("Job 0 of q blocks 2.");
+  expect(explained).toContain("proglog queues retry q --log default --offset 0");
+  expect(await json("queues drop q --state blocked --offset 2")).toEqual({ count: 1 });
+
+  expect(await json("queues rewind q --from -1")).toMatchObject({ waiting: 1, blocked: 1 });
+  expect(await json("queues rewind q --from 2000-01-01")).toMatchObject({ waiting: 3, dead: 0 });
+  expect(await json("queues set r --from 2000-01-01")).toMatchObject({ waiting: 3 });
+  expect((await run("queues rewind q")).code).toBe(exitCodes.usage);
 });

@@ -1,0 +1,122 @@
+/**
+ * Counts the jobs that wait behind dead ones in a queue with strict order, and hands them back to
+ * their key queues when they are released (docs/internals/queues.md).
+ *
+ * A few released jobs are fetched like other due jobs, while the queue waits. A key can have a
+ * million, though. Those are added in the background, and only their own key waits.
+ *
+ * Invariant: no job of a released key starts before all of its released jobs have been added.
+ * Tested in `test/unit/service/queues/strict-order.test.ts`: "a large release keeps its order, and
+ * other keys don't wait for it".
+ */
+import { pageJobs } from "../../state-machine/queues/job-pages.js";
+import type { Queue } from "../../state-machine/queues/table.js";
+import { isBlocked } from "../../state-machine/queues/table.js";
+import type { ParkingParts } from "./parking.js";
+import type { KeyedJob, ReadyJobs } from "./ready-jobs.js";
+import type { Tasks } from "./tasks.js";
+
+/** The blocked jobs of a queue. */
+export interface Blockage {
+  readonly count: number;
+  /** The dead job that blocks the most. */
+  readonly worst: { readonly offset: number; readonly count: number };
+}
+
+export function blockageOf({ settings, jobs }: Queue): Blockage {
+  let count = 0;
+  let worst = { offset: 0, count: 0 };
+  for (const [offset, behind] of settings.order === "strict" ? jobs.behind : []) {
+    if (!jobs.isDead(offset)) continue;
+    count += behind;
+    if (behind > worst.count) worst = { offset, count: behind };
+  }
+  return { count, worst };
+}
+
+/** The offsets of the jobs that no longer block those that are parked behind them. */
+export function formerBlockers({ settings, jobs }: Queue): number[] {
+  return [...jobs.behind.keys()].filter(
+    (offset) => settings.order !== "strict" || !jobs.isDead(offset),
+  );
+}
+
+/** When the first released jobs were parked; Infinity if there are none. It unpacks one page. */
+export function firstReleasedAtMs(queue: Queue): number {
+  let first = Infinity;
+  for (const offset of formerBlockers(queue))
+    first = Math.min(first, queue.jobs.pagesBehind(offset).next().value ?? Infinity);
+  const released = queue.jobs
+    .parkedIn(first)
+    .filter((job) => job.state === "behind" && !isBlocked(queue, job));
+  return Math.min(...released.map(({ atMs }) => atMs));
+}
+
+export interface ReleasesParts extends Pick<ParkingParts, "replica" | "queue"> {
+  readonly tasks: Tasks;
+  readonly readyJobs: Pick<ReadyJobs, "holdHash">;
+  /** Makes a page due. */
+  readonly recheck: (page: number) => void;
+  readonly readKeys: (offsets: readonly number[], use: (job: KeyedJob) => void) => Promise<void>;
+  /** Adds a job to the queue of its tenant or its key. */
+  readonly add: (job: KeyedJob) => void;
+}
+
+/** The cost of adding the jobs of a page, in the units of `WorkBudget`. */
+const pageWork = 32;
+
+export class Releases {
+  isClosed = false;
+  readonly #parts: ReleasesParts;
+  /** The hash of each key that waits for its jobs to be added, by its former dead job. */
+  readonly #pending = new Map<number, number>();
+
+  constructor(parts: ReleasesParts) {
+    this.#parts = parts;
+  }
+
+  /** Call this when a job no longer blocks those behind it. A repeat does no harm. */
+  release(offset: number): void {
+    const { queue, readyJobs, recheck } = this.#parts;
+    const { jobs, settings } = queue;
+    const pages = [...jobs.pagesBehind(offset)];
+    const isLarge = settings.order === "strict" && (jobs.behind.get(offset) ?? 0) > pageJobs;
+    const first = isLarge && jobs.parkedIn(pages[0] ?? 0).find(({ after }) => after === offset);
+    if (!first) for (const page of pages) recheck(page);
+    else if (!this.#pending.has(offset)) {
+      this.#pending.set(offset, first.hash);
+      readyJobs.holdHash(first.hash, 1);
+    }
+  }
+
+  /** Starts to add the jobs of the keys that wait, unless that is under way. */
+  resume(): void {
+    if (this.#pending.size > 0) this.#parts.tasks.start("release", async () => this.#addAll());
+  }
+
+  async #addAll(): Promise<void> {
+    const { replica, queue, readyJobs, readKeys, add } = this.#parts;
+    const batch = new Map(this.#pending);
+    const pages = new Set(batch.keys().flatMap((offset) => queue.jobs.pagesBehind(offset)));
+    // The jobs behind one dead job have the same key, so most of their records needn't be read.
+    const samples = new Map<number, KeyedJob>();
+    for (const page of Float64Array.from(pages).sort()) {
+      await replica.budget.lane("queues").take(pageWork);
+      if (this.isClosed) return;
+      const unread = new Map<number, number>();
+      for (const { offset, after = -1 } of queue.jobs.parkedIn(page)) {
+        const sample = samples.get(after);
+        if (sample !== undefined) add({ ...sample, offset });
+        else if (batch.has(after)) unread.set(offset, after);
+      }
+      await readKeys([...unread.keys()], (job) => {
+        samples.set(unread.get(job.offset) ?? NaN, job);
+        add(job);
+      });
+    }
+    for (const [offset, hash] of batch) {
+      this.#pending.delete(offset);
+      readyJobs.holdHash(hash, -1);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+/**
+ * Turns the `from` of a new or rewound queue into the offset of its first job. That is the record
+ * at which a consumer with the same `from` starts.
+ */
+import type { QueueStart } from "../../common/api/queues/queues.js";
+import { startTimeOf } from "../../common/api/queues/queues.js";
+import { ProglogError } from "../../common/errors.js";
+import type { LogService } from "../api.js";
+import { notApplied } from "../leader.js";
+
+/** A program that passes the present time may have a clock that is this far ahead. */
+const skewMs = 500;
+
+/** @param from It has passed `checkStart`. @throws ProglogError `invalid-request`; as a read does. */
+export async function firstJobOf(
+  log: Pick<LogService, "bounds" | "list">,
+  from: QueueStart,
+  nowMs: number,
+): Promise<number> {
+  const { endOffset } = log.bounds();
+  if (from === "earliest") return 0;
+  if (from === "latest") return endOffset;
+  if (typeof from === "number") {
+    if (from <= endOffset) return from < 0 ? Math.max(0, endOffset + from) : from;
+    throw new ProglogError("invalid-request", 'The "from" offset is beyond the end of the log.');
+  }
+  const timestampMs = startTimeOf(from) ?? 0;
+  if (timestampMs > nowMs + skewMs) {
+    const what = `A queue can't start at ${new Date(timestampMs).toISOString()}, a future time.`;
+    throw new ProglogError("invalid-request", `${what} To skip all records, use "latest".`);
+  }
+  const start = { kind: "timestamp", timestampMs } as const;
+  const page = await log
+    .list({ from: start, limit: 1, bytesMax: 1, consistency: "local" })
+    .catch(notApplied);
+  return page.records[0]?.offset ?? page.next;
+}

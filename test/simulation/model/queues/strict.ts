@@ -1,0 +1,44 @@
+/** The model's view of strict order. runs.ts, job-history.ts and progress.ts check its rules. */
+import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import type { Plan } from "../../plan.js";
+import type { TrueRecord } from "../ledger.js";
+import type { TrueQueue } from "./queue-ledger.js";
+
+/** Gives a plan's queues strict order, and lets operators rewind them in half of the seeds. */
+export function withStrictOrder(plan: Plan): Plan {
+  const { model } = plan;
+  if (model?.queues === undefined) return plan;
+  const random = new SeededRandom(plan.seed, "strict order");
+  const strict = { order: "strict", only: "all", attempts: random.pick([1, 2, 3]) } as const;
+  const queues = {
+    ...model.queues,
+    settings: { ...model.queues.settings, ...strict },
+    failureRate: random.pick([0.2, 0.5]),
+    rewinds: random.chance(0.5),
+  };
+  return { ...plan, model: { ...model, queues } };
+}
+
+export function isAlwaysStrict({ settings }: TrueQueue): boolean {
+  return settings.every(({ order }) => order === "strict");
+}
+
+/** An earlier job of the record's key that has been dead from before a step until now. */
+export function deadBefore(
+  queue: TrueQueue,
+  { offset, key }: TrueRecord,
+  since = Infinity,
+): number | undefined {
+  if (key === undefined) return undefined;
+  return queue.log.records.slice(queue.from, offset).find((other) => {
+    const last = other.key === key ? queue.eventsOf(other.offset).at(-1) : undefined;
+    return last?.parked?.state === "dead" && last.at < since;
+  })?.offset;
+}
+
+/** True if an erasure of the record had begun before a step. */
+export function isErased({ log }: TrueQueue, { offset, key }: TrueRecord, before: number): boolean {
+  return log.records
+    .slice(offset + 1)
+    .some((other) => other.kind === "erasure" && other.key === key && other.at < before);
+}
