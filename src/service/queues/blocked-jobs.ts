@@ -7,8 +7,10 @@
  *
  * Invariant: no job of a released key starts before all of its released jobs have been added.
  * Tested in `test/unit/service/queues/strict-order.test.ts`: "a large release keeps its order, and
- * other keys don't wait for it".
+ * other keys don't wait for it (%j)".
  */
+import { nextTurn } from "../../common/callbacks.js";
+import type { Clock } from "../../common/clock.js";
 import { pageJobs } from "../../state-machine/queues/job-pages.js";
 import type { Queue } from "../../state-machine/queues/table.js";
 import { isBlocked } from "../../state-machine/queues/table.js";
@@ -52,7 +54,8 @@ export function firstReleasedAtMs(queue: Queue): number {
   return Math.min(...released.map(({ atMs }) => atMs));
 }
 
-export interface ReleasesParts extends Pick<ParkingParts, "replica" | "queue"> {
+export interface ReleasesParts extends Pick<ParkingParts, "queue"> {
+  readonly clock: Clock;
   readonly tasks: Tasks;
   readonly readyJobs: Pick<ReadyJobs, "holdHash">;
   /** Makes a page due. */
@@ -61,9 +64,6 @@ export interface ReleasesParts extends Pick<ParkingParts, "replica" | "queue"> {
   /** Adds a job to the queue of its tenant or its key. */
   readonly add: (job: KeyedJob) => void;
 }
-
-/** The cost of adding the jobs of a page, in the units of `WorkBudget`. */
-const pageWork = 32;
 
 export class Releases {
   isClosed = false;
@@ -95,13 +95,14 @@ export class Releases {
   }
 
   async #addAll(): Promise<void> {
-    const { replica, queue, readyJobs, readKeys, add } = this.#parts;
+    const { clock, queue, readyJobs, readKeys, add } = this.#parts;
     const batch = new Map(this.#pending);
     const pages = new Set(batch.keys().flatMap((offset) => queue.jobs.pagesBehind(offset)));
     // The jobs behind one dead job have the same key, so most of their records needn't be read.
     const samples = new Map<number, KeyedJob>();
     for (const page of Float64Array.from(pages).sort()) {
-      await replica.budget.lane("queues").take(pageWork);
+      // A page takes half a millisecond. More in one turn would delay the jobs of other keys.
+      await nextTurn(clock);
       if (this.isClosed) return;
       const unread = new Map<number, number>();
       for (const { offset, after = -1 } of queue.jobs.parkedIn(page)) {

@@ -11,7 +11,10 @@ import { notApplied } from "../leader.js";
 /** A program that passes the present time may have a clock that is this far ahead. */
 const skewMs = 500;
 
-/** @param from It has passed `checkStart`. @throws ProglogError `invalid-request`; as a read does. */
+/**
+ * @param from It has passed `checkStart`.
+ * @throws ProglogError `invalid-request`; the errors of a read.
+ */
 export async function firstJobOf(
   log: Pick<LogService, "bounds" | "list">,
   from: QueueStart,

@@ -412,7 +412,7 @@ test("wrong options are refused, and change nothing", async () => {
   const { log, queue } = await start();
   const wrong = (options: unknown): never => options as never;
   const calls = [
-    ...[{ attempts: 0 }, { leaseMs: 1.5 }, { order: "all" }, { from: -1 }, { retries: 1 }].map(
+    ...[{ attempts: 0 }, { leaseMs: 1.5 }, { order: "all" }, { from: 1.5 }, { retries: 1 }].map(
       (options) => () => log.queue("q", wrong(options)),
     ),
     ...[{ concurrency: -1 }, { timeoutMs: -1 }, { name: "" }, { onError: 1 }, { signal: 1 }].map(
