@@ -130,7 +130,9 @@ export class JobHistory {
     if (outcome === undefined) return true;
     // A trim leaves no outcomes.
     const isTrim = cause === "skip" && record.removed?.index !== event.index;
-    if (outcome === "unknown") return isTrim;
+    // A rewind that skips jobs makes the outcomes before its start unknown.
+    const isKept = record.offset < (change.queue.row.rewound?.from ?? 0);
+    if (outcome === "unknown") return isTrim || isKept;
     if (cause === "done" || cause === "result") return outcome === "done";
     if (isEnd(before) && cause !== "pass") return outcome === "failed";
     if (cause !== "cancel") return outcome === (cause === "drop" ? "cancelled" : "skipped");
