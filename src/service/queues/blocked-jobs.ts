@@ -43,7 +43,7 @@ export function formerBlockers({ settings, jobs }: Queue): number[] {
   );
 }
 
-/** When the first released jobs were parked; Infinity if there are none. It unpacks one page. */
+/** When the first released jobs were parked; Infinity without any. It unpacks one page. */
 export function firstReleasedAtMs(queue: Queue): number {
   let first = Infinity;
   for (const offset of formerBlockers(queue))
