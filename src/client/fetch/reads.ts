@@ -87,16 +87,18 @@ export class HttpReads implements ReadSource<LineBatch> {
   async prepare({ signal, follow, match }: Range): Promise<OpenStream<LineBatch>> {
     const { transport, log } = this.parts;
     const places = transport.requests.limit;
-    const kind = kindOf("GET", this.#path({ ...match }));
+    const kind = kindOf("GET", this.#path({ ...match, shards: undefined }));
     if (!follow) await places.take(kind, { signal, deadlineMs: Infinity, outcome: null });
     const onStarted = follow ? undefined : () => places.give(kind);
     return (server, offset, range) => {
       const { consistency, purgeCount, limit } = range;
       const from = offset === 0 && findsOwnStart(range) ? "earliest" : offset;
-      const path = this.#path({ from, follow, consistency, purgeCount, ...range.match });
+      const pathFor = (shards?: string): string =>
+        this.#path({ from, follow, consistency, purgeCount, ...range.match, shards });
+      const paths = { path: pathFor(match?.shards && [...match.shards.keys()].join()), pathFor };
       const openMs = limit.timeoutMs ?? log.calls.parts.readTimeoutMs;
       const isByKey = match !== undefined;
-      return new HttpStream({ server, transport, path, isByKey, openMs, signal, onStarted });
+      return new HttpStream({ server, transport, ...paths, isByKey, openMs, signal, onStarted });
     };
   }
 
@@ -109,15 +111,18 @@ export class HttpReads implements ReadSource<LineBatch> {
 
   async holds(server: string, offset: number, range: Range): Promise<boolean | undefined> {
     const { transport } = this.parts;
-    const { match, signal } = range;
-    const query = match === undefined ? { offset } : { from: offset, limit: 1, ...match };
+    const { signal } = range;
+    // A stream soon reports that it has passed the records of other shards, so any of them counts.
+    const { shards: _shards, ...match } = range.match ?? {};
+    const isFiltered = Object.keys(match).length > 0;
+    const query = isFiltered ? { from: offset, limit: 1, ...match } : { offset };
     const asked = {
       path: this.#path({ ...query, consistency: "local" }),
       timeoutMs: askMs,
       signal,
     };
     try {
-      if (match !== undefined) {
+      if (isFiltered) {
         const page = Object(await transport.ask(server, asked, toJson)) as { messages?: unknown[] };
         return (page.messages ?? []).length > 0;
       }

@@ -4,10 +4,11 @@
  * This code must never ignore a parameter or guess its value. If a parameter is unknown, repeated,
  * malformed or out of range, the request is refused, and the error names the parameter.
  */
-import { lastMax, searchOf } from "../../common/api/keys/keys.js";
+import { lastMax, searchOf, withShards } from "../../common/api/keys/keys.js";
 import type { KeyMatch, RecordMatch } from "../../common/api/keys/keys.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import type { Consistency, RangeStart } from "../../service/api.js";
+import { parseShards } from "../keys/shards.js";
 import { integer } from "../openapi/description.js";
 import type { IntegerRange } from "../openapi/description.js";
 import { invalid } from "./json-body.js";
@@ -80,7 +81,9 @@ export class Query {
   match(): RecordMatch | undefined {
     const isScan = this.boolean("scan") === true;
     const contains = this.#values.get("contains") ?? (isScan ? "" : undefined);
-    return contains === undefined ? this.#keys() : searchOf(this.#keys(), contains);
+    const match = contains === undefined ? this.#keys() : searchOf(this.#keys(), contains);
+    const shards = this.#values.get("shards");
+    return withShards(match, shards === undefined ? undefined : parseShards(shards));
   }
 
   #keys(): KeyMatch | undefined {

@@ -5,10 +5,10 @@
  * its end never looks complete. With NDJSON, the connection is cut, not closed. With server-sent
  * events, the last event says why the stream ends.
  */
-import { resumed as resumedMatch } from "../../common/api/keys/keys.js";
+import { resumed as resumedMatch, withoutShards } from "../../common/api/keys/keys.js";
 import type { Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { decodeBatch, slicesOf } from "../../common/record.js";
+import { decodeBatch, slicesOf, timestampOf } from "../../common/record.js";
 import type { RangeStart } from "../../service/api.js";
 import { offsetAt, streamTo } from "../../service/keys/search.js";
 import { kindOfRead } from "../../service/records/stream-permits.js";
@@ -31,7 +31,7 @@ import type { StreamType } from "./stream-writer.js";
 
 const streamNames: ReadonlySet<string> = new Set([
   ...["from", "cursor", "key", "keyPrefix", "last", "limit", "follow", "consistency"],
-  ...["to", "contains", "scan", "purgeCount"],
+  ...["to", "contains", "scan", "shards", "purgeCount"],
 ]);
 /**
  * How long a stream that follows the log waits for its first batch before it sends its headers. If
@@ -66,7 +66,7 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   const { clock, streams, streamPlaces, lane, isClosing } = exchange.host;
   const plan = planOf(exchange, type);
   const start = plan.isEventSource ? undefined : await plan.find();
-  const kind = kindOfRead(plan.request.follow, plan.request.match);
+  const kind = kindOfRead(plan.request.follow, withoutShards(plan.request.match));
   const refusal = takePermit(exchange, kind);
   if (refusal !== undefined) {
     if (!plan.isEventSource) throw refusal;
@@ -150,6 +150,7 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
   if (follow && to !== undefined) throw invalid('Give either "to" or "follow", not both.', "to");
   const resumed = isResumed ? startAfter(lastEventId) : undefined;
   const from = given.from();
+  const match = isResumed ? resumedMatch(given.match()) : given.match();
   return {
     type,
     sinceMs: from.kind === "timestamp" ? from.timestampMs : undefined,
@@ -180,7 +181,9 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
     request: {
       isResumed,
       follow,
-      match: isResumed ? resumedMatch(given.match()) : given.match(),
+      merges: true,
+      // A batch with gaps can't be cut at `to`.
+      match: match && to === undefined ? { ...match, gaps: true } : match,
       purgeCount: given.integer("purgeCount", integer),
       consistency: given.consistency(),
       span: exchange.span,
@@ -264,11 +267,12 @@ async function pump(writer: StreamWriter, plan: StreamPlan, source: StreamSource
     }
     for (const batch of batchesOf(delivery)) {
       if (batch.count === 0) writer.progress(batch.offset, plan.request.match);
-      if (batch.count === 0 || batch.timestampMs < (sinceMs ?? 0)) continue;
-      sinceMs = undefined;
+      if (batch.count === 0 || timestampOf(batch, batch.count - 1) < (sinceMs ?? 0)) continue;
       for (const slice of slicesOf(batch, sliceCount)) {
         await writer.turn(slice, signal);
         for (const record of decodeBatch(slice)) {
+          if (record.timestampMs < (sinceMs ?? 0)) continue;
+          sinceMs = undefined;
           const keepsUp = isLarge(record)
             ? await writer.addLarge(record, signal)
             : writer.add(record);

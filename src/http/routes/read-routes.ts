@@ -37,7 +37,7 @@ import type { Route } from "./route-table.js";
 const singleNames: ReadonlySet<string> = new Set(["offset", "wait", "consistency"]);
 const pageNames: ReadonlySet<string> = new Set([
   ...["from", "cursor", "key", "keyPrefix", "last", "limit", "consistency"],
-  ...["to", "contains", "scan", "purgeCount"],
+  ...["to", "contains", "scan", "shards", "purgeCount"],
 ]);
 const pageLimit = { minimum: 1, maximum: 10_000 } as const;
 const pageLimitDefault = 1000;
@@ -70,6 +70,7 @@ const read: Route = {
     query("scan", "Look for key or keyPrefix even if the log has no index", { type: "boolean" }),
     query("key", "Only records with this key", text),
     query("keyPrefix", "Only records whose keys start with this", text),
+    query("shards", "For a consumer group: only records of these shards, such as 3,4:120", text),
     query("last", "With key: only its newest this many records", {
       type: "integer",
       minimum: 1,
@@ -242,7 +243,7 @@ async function servePage(exchange: Exchange): Promise<void> {
     span: exchange.span,
   };
   const to = given.to();
-  const isSearch = (to ?? request.match?.contains) !== undefined;
+  const isSearch = (to ?? request.match?.contains ?? request.match?.shards) !== undefined;
   const pages = request.consistency === "local" ? largeReads : confirmedPages;
   await coldReads.runFrom(isSearch ? searches : pages, signal, async (beforeCold) => {
     const page = isSearch

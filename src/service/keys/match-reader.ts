@@ -7,13 +7,11 @@
  * Invariant: the reader skips an offset only if it has seen the record, or if the index covers the
  * offset and doesn't list it. So it never silently skips a match that has been trimmed.
  */
-import { deltaBytes } from "../../common/api/gapped-batch.js";
-import type { GappedBatch } from "../../common/api/gapped-batch.js";
 import type { RecordMatch } from "../../common/api/keys/keys.js";
 import { spansIn } from "../../common/api/keys/record-match.js";
 import type { Span } from "../../common/api/keys/record-match.js";
 import type { Lane } from "../../common/work-budget.js";
-import { cutOut, isHole, slicesOf } from "../../common/record.js";
+import { cutOut, isHole, offsetDeltaBytes, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { pieceBytes } from "../../storage/record-cuts.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
@@ -165,12 +163,12 @@ export function matchesIn(batch: RecordBatch, spans: readonly Span[]): RecordBat
 }
 
 /** The matching records of at most `scanCount` records, in at most one batch. */
-function gappedMatchesIn(batch: RecordBatch, spans: readonly Span[]): GappedBatch[] {
+function gappedMatchesIn(batch: RecordBatch, spans: readonly Span[]): RecordBatch[] {
   const first = spans[0]?.ordinal;
   if (first === undefined || spans.length === 1) return matchesIn(batch, spans);
   const count = spans.reduce((sum, span) => sum + span.count, 0);
   const records = Buffer.allocUnsafe(spans.reduce((sum, { start, end }) => sum + end - start, 0));
-  const offsetDeltas = Buffer.allocUnsafe(count * deltaBytes);
+  const offsetDeltas = Buffer.allocUnsafe(count * offsetDeltaBytes);
   let [at, deltaAt] = [0, 0];
   for (const span of spans) {
     at += batch.records.copy(records, at, span.start, span.end);

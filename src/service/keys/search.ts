@@ -80,7 +80,7 @@ export async function searchPage(
   const start: RangeStart =
     request.from.kind === "earliest" ? request.from : { kind: "offset", offset: from };
   // The stream reads beyond `to` if compaction has replaced records with later ones meanwhile.
-  const asked = { ...request, from: start, follow: false };
+  const asked = { ...request, from: start, follow: false, merges: true };
   let isStopped = false;
   for await (const batch of from < to ? streamTo(log, asked, wanted) : []) {
     await lane.run(page.add([batch]));

@@ -17,6 +17,7 @@ import type { ReadOptions } from "../api.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { waitFor } from "../waiting.js";
 import type { JobIds, KeyGuard } from "../keys/guard.js";
+import type { ShardChunks } from "../keys/shard-chunks.js";
 import { readAttributes } from "./record-span.js";
 
 export interface ReplicatedLogOptions {
@@ -38,6 +39,8 @@ export interface ReplicatedLogParts {
   readonly options: ReplicatedLogOptions;
   /** Shared by all logs of a node. */
   readonly guard?: KeyGuard;
+  /** Lets the consumers of groups share their reads. */
+  readonly chunks?: ShardChunks;
   /** The queues, whose jobs an append can finish. */
   readonly jobs?: () => {
     stepOf(job: JobFinish): JobStep | ProglogError;

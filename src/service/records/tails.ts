@@ -276,7 +276,8 @@ export class Tails {
     if (!follow) return log.stream(request);
     const id = `${which.log ?? 0} ${which.logName ?? ""}`;
     if (match === undefined) return this.#follow(id, log, request);
-    const isByKey = ("key" in match || "keyPrefix" in match) && (match.contains ?? "") === "";
+    const isPlain = (match.contains ?? "") === "" && match.shards === undefined;
+    const isByKey = ("key" in match || "keyPrefix" in match) && isPlain;
     return isByKey ? this.#ofKeys.follow(id, log, { ...request, match }) : log.stream(request);
   }
 

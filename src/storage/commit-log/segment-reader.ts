@@ -190,19 +190,25 @@ async function readFrom(
 ): Promise<RecordBatch[]> {
   const batches: RecordBatch[] = [];
   let [expected, bytes] = [offset, 0];
-  for await (const frame of segment.framesFrom(offset, bytesMax)) {
-    const { key, count } = frame.header;
-    // The first frame may start before the offset. The others follow without gaps or repeats.
-    if (batches.length > 0 ? key !== expected : key > expected) {
-      throw new DamageError(segment.path, frame.position, `offset ${String(expected)} is missing`);
+  for await (const frames of segment.framesFrom(offset, bytesMax)) {
+    for (const frame of frames) {
+      const { key, count } = frame.header;
+      // The first frame may start before the offset. The others follow without gaps or repeats.
+      if (batches.length > 0 ? key !== expected : key > expected) {
+        throw new DamageError(
+          segment.path,
+          frame.position,
+          `offset ${String(expected)} is missing`,
+        );
+      }
+      for (const batch of batchesIn(frame, offset)) {
+        // A hole counts as one byte. Otherwise a request for a single batch could return many holes.
+        bytes += isHole(batch) ? 1 : batch.records.length;
+        if (batches.length > 0 && bytes > bytesMax) return trimStart(batches, offset);
+        batches.push(batch);
+      }
+      expected = key + count;
     }
-    for (const batch of batchesIn(frame, offset)) {
-      // A hole counts as one byte. Otherwise a request for a single batch could return many holes.
-      bytes += isHole(batch) ? 1 : batch.records.length;
-      if (batches.length > 0 && bytes > bytesMax) return trimStart(batches, offset);
-      batches.push(batch);
-    }
-    expected = key + count;
   }
   if (batches.length === 0) {
     throw new DamageError(segment.path, segment.bytes, `offset ${String(offset)} is missing`);

@@ -84,6 +84,8 @@ interface ReadPlan {
   readonly bytesAt: (position: number) => number;
   /** Returns false to end the read before this frame. */
   readonly isWanted?: (header: FrameHeader) => boolean;
+  /** Called for each valid frame. Says whether the reader gets it, and whether others follow. */
+  readonly take?: (header: FrameHeader) => "skip" | "more" | "last";
   readonly isFresh?: boolean;
 }
 
@@ -776,7 +778,7 @@ export class Segment {
   }
 
   /**
-   * Reads frames, starting with the one that contains the offset.
+   * Reads frames, several at a time, starting with the one that contains the offset.
    *
    * @param bytesMax Maximum bytes of records. The first frame is returned even if it's larger.
    * @throws DamageError at the first frame that isn't what was written.
@@ -784,7 +786,7 @@ export class Segment {
   async *framesFrom(
     offset: number,
     bytesMax = Infinity,
-  ): AsyncGenerator<LocatedFrame, void, undefined> {
+  ): AsyncGenerator<readonly LocatedFrame[], void, undefined> {
     this.#readerCount += 1;
     try {
       const index = await this.#usableIndex();
@@ -797,14 +799,14 @@ export class Segment {
           return Math.max(0, end - position) + smallReadBytes;
         },
         isWanted: ({ bodyBytes }) => bytes === 0 || bytes + bodyBytes <= bytesMax,
+        take: ({ key, count, bodyBytes }) => {
+          if (key + count <= offset) return "skip";
+          bytes += bodyBytes;
+          return bytes >= bytesMax ? "last" : "more";
+        },
       };
       const from = index.floor(offset - this.baseOffset);
-      for await (const frame of this.#frames(await this.#openSource(), from, plan)) {
-        if (frame.header.key + frame.header.count <= offset) continue;
-        bytes += frame.header.bodyBytes;
-        yield frame;
-        if (bytes >= bytesMax) return;
-      }
+      yield* this.#frames(await this.#openSource(), from, plan);
     } finally {
       this.#readerCount -= 1;
       this.#closeIfRetired();
@@ -889,34 +891,40 @@ export class Segment {
   async *frames(from: number): AsyncGenerator<LocatedFrame, void, undefined> {
     this.#readerCount += 1;
     try {
-      yield* this.#frames(await this.#openSource(), from, {
-        bytesAt: () => readBytes,
-        isFresh: from === 0,
-      });
+      const plan = { bytesAt: () => readBytes, isFresh: from === 0 };
+      for await (const frames of this.#frames(await this.#openSource(), from, plan)) {
+        for (const frame of frames) yield frame;
+      }
     } finally {
       this.#readerCount -= 1;
       this.#closeIfRetired();
     }
   }
 
+  /** Yields the frames of each disk read together, because an `await` costs as much as a frame. */
   async *#frames(
     file: StoredBytes,
     from: number,
-    { bytesAt, isWanted, isFresh }: ReadPlan,
-  ): AsyncGenerator<LocatedFrame, void, undefined> {
+    { bytesAt, isWanted, take, isFresh }: ReadPlan,
+  ): AsyncGenerator<readonly LocatedFrame[], void, undefined> {
     let chunk: Buffer = Buffer.alloc(0);
     let chunkPosition = from;
     let position = from;
+    let frames: LocatedFrame[] = [];
     while (position < this.#writtenBytes) {
       const at = position - chunkPosition;
       const header = readHeader(chunk, at);
-      if (header !== undefined && isWanted?.(header) === false) return;
+      if (header !== undefined && isWanted?.(header) === false) break;
       const located = header && locate(chunk, at, { header, position });
       if (located !== undefined && this.#isOurs(located.header, chunk, at)) {
-        yield located;
+        const taken = take?.(located.header);
+        if (taken !== "skip") frames.push(located);
+        if (taken === "last") break;
         position += located.bytes.length;
         continue;
       }
+      if (frames.length > 0) yield frames;
+      frames = [];
       // Read at least the whole frame, if its header is known.
       const wanted = Math.max(bytesAt(position), header === undefined ? 0 : frameBytesOf(header));
       if (
@@ -934,6 +942,7 @@ export class Segment {
       chunkPosition = position;
       if (chunk.length < readable) throw this.#tooShort(position + chunk.length);
     }
+    if (frames.length > 0) yield frames;
   }
 
   #isOurs(header: FrameHeader, chunk: Buffer, at: number): boolean {

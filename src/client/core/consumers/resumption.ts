@@ -2,14 +2,15 @@
  * Resumes a reader on a new stream, for both clients. It decides where the stream starts, when to
  * check that the log is still the same (bookmark.ts), and whether a trim matters.
  *
- * A reader that follows a key starts before its position, and searches those offsets again.
+ * A reader that follows a key starts before its position, and searches those offsets again. A
+ * consumer of a group doesn't, because a restore ends its share anyway.
  */
 import { Bookmark, isReplaced } from "./bookmark.js";
 import type { ReadFingerprint } from "./bookmark.js";
 
 interface ResumedRange {
   readonly follow: boolean;
-  readonly match?: object | undefined;
+  readonly match?: { readonly shards?: unknown } | undefined;
   readonly bookmark?: Bookmark | undefined;
 }
 
@@ -39,7 +40,8 @@ export class Resumption {
   open(next: number, read: ReadFingerprint | undefined): number {
     const { bookmark } = this;
     const { follow, match } = this.#range;
-    const from = follow && match !== undefined ? bookmark.resumeAt(next) : next;
+    const searchesAgain = follow && match !== undefined && match.shards === undefined;
+    const from = searchesAgain ? bookmark.resumeAt(next) : next;
     this.#again = { from, to: next };
     this.#isInDoubt = bookmark.hasMark;
     // If the stream searches offsets again, it isn't known yet whether the log is the same.

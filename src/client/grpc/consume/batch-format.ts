@@ -5,8 +5,7 @@
  */
 import { crc32 } from "node:zlib";
 
-import { deltaOf, endOffsetOf } from "../../../common/api/gapped-batch.js";
-import type { GappedBatch } from "../../../common/api/gapped-batch.js";
+import { endOffsetOf } from "../../../common/api/gapped-batch.js";
 import { isStub } from "../../../common/api/cleaning/removal.js";
 import { ProglogError } from "../../../common/errors.js";
 import {
@@ -14,13 +13,15 @@ import {
   decodeFrom,
   isHole,
   nextRecordPosition,
+  offsetOf,
+  timestampOf,
   valuePosition,
 } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
 import type { Fingerprint } from "../../core/consumers/bookmark.js";
 import type { BatchFormat } from "../../core/consumers/read-source.js";
 
-export const batchFormat: BatchFormat<GappedBatch> = {
+export const batchFormat: BatchFormat<RecordBatch> = {
   endOf: endOffsetOf,
   from(batch, offset) {
     const part = batch.offsetDeltas === undefined ? cutOut(batch, offset, Infinity) : undefined;
@@ -44,12 +45,13 @@ export function fingerprintOf(
 
 /** The fingerprint of a batch's last record. Its headers are decoded only if it may be a stub. */
 function lastFingerprintOf(batch: RecordBatch): Fingerprint {
-  const { records, timestampMs } = batch;
+  const { records } = batch;
   const last = batch.count - 1;
   let at = 0;
   for (let ordinal = 0; ordinal < last; ordinal += 1) at = nextRecordPosition(records, at);
   const end = nextRecordPosition(records, at);
   const value = records.subarray(valuePosition(records, at, end), end);
-  if (value.length === 0) return fingerprintOf(decodeFrom(batch, deltaOf(batch, last), at));
-  return fingerprintOf({ offset: batch.offset + deltaOf(batch, last), timestampMs, value });
+  if (value.length === 0) return fingerprintOf(decodeFrom(batch, last, at));
+  const timestampMs = timestampOf(batch, last);
+  return fingerprintOf({ offset: offsetOf(batch, last), timestampMs, value });
 }

@@ -22,9 +22,31 @@ export type KeyMatch = (
  * The records to return. With `contains`, the read is a search: only values with this text match,
  * and a log without an index is scanned for the keys. Every value has the empty text.
  */
-export type RecordMatch =
+export type RecordMatch = (
   | (KeyMatch & { readonly contains?: string })
-  | (Pick<KeyMatch, "gaps"> & { readonly contains: string });
+  | (Pick<KeyMatch, "gaps"> & { readonly contains: string })
+  | (Pick<KeyMatch, "gaps"> & { readonly contains?: undefined; readonly shards: Shards })
+) & { readonly shards?: Shards };
+
+/** The shards of a consumer in a group, each with the first offset that it wants (ADR-0123). */
+export type Shards = ReadonlyMap<number, number>;
+
+/** Narrows a filter, or the whole log, to some shards. */
+export function withShards(
+  match: RecordMatch | undefined,
+  shards: Shards | undefined,
+): RecordMatch | undefined {
+  return shards === undefined ? match : { ...match, shards };
+}
+
+/** The filter without its shards; undefined if it has nothing else. */
+export function withoutShards(match: RecordMatch | undefined): RecordMatch | undefined {
+  if (match?.shards === undefined) return match;
+  const { shards: _shards, ...rest } = match;
+  return "key" in rest || "keyPrefix" in rest || rest.contains !== undefined
+    ? (rest as RecordMatch)
+    : undefined;
+}
 
 /** The longest text to search for. With longer ones, `indexOf` can take quadratic time. */
 export const containsBytesMax = 250;
@@ -44,7 +66,7 @@ export function searchOf(keys: KeyMatch | undefined, contains: string): RecordMa
 
 /** True if a read fails in a log without an index by key. */
 export function needsIndex(match: RecordMatch | undefined): boolean {
-  return match !== undefined && match.contains === undefined;
+  return withoutShards(match) !== undefined && match?.contains === undefined;
 }
 
 /** The largest value of `last`. */

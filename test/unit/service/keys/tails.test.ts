@@ -1,10 +1,10 @@
 /** Followers of keys that share one stream of a log, with a clock that the test controls. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { deltaOf, endOffsetOf } from "../../../../src/common/api/gapped-batch.js";
+import { endOffsetOf } from "../../../../src/common/api/gapped-batch.js";
 import type { KeyMatch } from "../../../../src/common/api/keys/keys.js";
 import { matcherOf } from "../../../../src/common/api/keys/record-match.js";
-import { rawKeyOf } from "../../../../src/common/record.js";
+import { rawKeyOf, offsetOf } from "../../../../src/common/record.js";
 import { batchesOf, Tails } from "../../../../src/service/records/tails.js";
 import type { Delivery } from "../../../../src/service/records/tails.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
@@ -29,7 +29,7 @@ class Reader {
     for await (const delivery of deliveries) {
       for (const batch of batchesOf(delivery)) {
         if (batch.offset < this.next) throw new Error("the reader was sent back");
-        this.offsets.push(...upTo(batch.count).map((at) => batch.offset + deltaOf(batch, at)));
+        this.offsets.push(...upTo(batch.count).map((at) => offsetOf(batch, at)));
         this.next = endOffsetOf(batch);
       }
       await this.#stall;
