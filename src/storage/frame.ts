@@ -37,6 +37,7 @@
 import { crc32 } from "node:zlib";
 
 import { assert, assertSafe } from "../common/assert.js";
+import { crc32Between } from "./crc32-range.js";
 import { checksumOfRecords } from "./record-cuts.js";
 
 export const frameHeaderBytes = 64;
@@ -150,7 +151,7 @@ function readU64(source: Buffer, position: number): number {
 }
 
 function headerCrc(buffer: Buffer, position: number, preambleBytes: number): number {
-  return crc32(buffer.subarray(position + 4, position + frameHeaderBytes + preambleBytes));
+  return crc32Between(buffer, position + 4, position + frameHeaderBytes + preambleBytes);
 }
 
 /**
@@ -216,24 +217,33 @@ export function readHeader(buffer: Buffer, position: number): FrameHeader | unde
   }
   const kind = buffer[position + 5] ?? 0;
   const preambleBytes = buffer.readUInt16BE(position + 6);
-  const bodyBytes = buffer.readUInt32BE(position + 8);
+  const bodyBytes = checkedU32(buffer, position + 8);
   if (!knownKinds.has(kind) || bodyBytes > frameBodyBytesMax) return undefined;
   if (position + frameHeaderBytes + preambleBytes > buffer.length) return undefined;
-  if (headerCrc(buffer, position, preambleBytes) !== buffer.readUInt32BE(position))
-    return undefined;
+  if (headerCrc(buffer, position, preambleBytes) !== checkedU32(buffer, position)) return undefined;
   return {
     kind: kind as FrameKind,
     preambleBytes,
     bodyBytes,
-    bodyCrc: buffer.readUInt32BE(position + 12),
-    key: readU64(buffer, position + 16),
-    term: readU64(buffer, position + 24),
-    fileId: readU64(buffer, position + 32),
-    barrier: readU64(buffer, position + 40),
-    timestampMs: readU64(buffer, position + 48),
-    count: buffer.readUInt32BE(position + 56),
-    log: buffer.readUInt32BE(position + 60),
+    bodyCrc: checkedU32(buffer, position + 12),
+    key: checkedU64(buffer, position + 16),
+    term: checkedU64(buffer, position + 24),
+    fileId: checkedU64(buffer, position + 32),
+    barrier: checkedU64(buffer, position + 40),
+    timestampMs: checkedU64(buffer, position + 48),
+    count: checkedU32(buffer, position + 56),
+    log: checkedU32(buffer, position + 60),
   };
+}
+
+/** Like `readUInt32BE`, at a position that the caller has checked. It's several times as quick. */
+function checkedU32(bytes: Buffer, at: number): number {
+  const high = ((bytes[at] ?? 0) << 24) | ((bytes[at + 1] ?? 0) << 16);
+  return (high | ((bytes[at + 2] ?? 0) << 8) | (bytes[at + 3] ?? 0)) >>> 0;
+}
+
+function checkedU64(bytes: Buffer, at: number): number {
+  return checkedU32(bytes, at) * two32 + checkedU32(bytes, at + 4);
 }
 
 /** Reads the file id at a position, without checking that there is a valid frame. */
@@ -298,9 +308,10 @@ export function isBodyValid(buffer: Buffer, position: number, header: FrameHeade
  * doesn't also divide the records into pieces (record-cuts.ts).
  */
 export function isStoredBodyValid(buffer: Buffer, position: number, header: FrameHeader): boolean {
+  const start = position + frameHeaderBytes + header.preambleBytes;
   return (
     isWhole(buffer, position, header) &&
-    crc32(frameBody(buffer, position, header)) === header.bodyCrc
+    crc32Between(buffer, start, start + header.bodyBytes) === header.bodyCrc
   );
 }
 

@@ -33,12 +33,18 @@ export const lineFormat: BatchFormat<LineBatch> = {
   holeOf: emptyBatch,
 };
 
+/** True for a record whose message is a string, and which has no headers. */
+function isBareText(shown: unknown): boolean {
+  const { message, headers } = Object(shown) as Readonly<Record<string, unknown>>;
+  return typeof message === "string" && headers === undefined;
+}
+
 /** @throws SyntaxError, ProglogError */
 export function batchesOf(lines: readonly string[], isByKey: boolean): LineBatch[] {
   const batches: LineBatch[] = [];
   let batch: LineBatch | undefined;
   for (const line of lines) {
-    const shown = parseJson(line);
+    const shown = parseJson(line, isBareText);
     const progress = isByKey ? progressOf(shown) : undefined;
     if (progress !== undefined) {
       batches.push(emptyBatch(progress, progress));

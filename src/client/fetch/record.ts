@@ -116,7 +116,9 @@ const methods: Readonly<
 function withMethods(record: HttpRecord, text: MessageText | undefined): HttpConsumedRecord {
   Object.defineProperty(record, "isJson", { ...hidden, value: text !== undefined });
   if (text !== undefined) Object.defineProperty(record, storedText, { ...hidden, value: text });
-  return Object.defineProperties(record, methods) as HttpConsumedRecord;
+  // One call of `defineProperties` takes longer than these two.
+  Object.defineProperty(record, "text", methods.text);
+  return Object.defineProperty(record, "json", methods.json) as HttpConsumedRecord;
 }
 
 /** Reads an answer or a line that is one record. @throws SyntaxError, ProglogError */
@@ -132,14 +134,7 @@ export function recordsOf(list: readonly unknown[], json: string): HttpConsumedR
 
 /** Reads a record from its JSON. @throws ProglogError `unavailable` if it isn't a record. */
 function recordOf(shown: unknown, messageText: MessageText): HttpConsumedRecord {
-  const {
-    offset,
-    timestamp,
-    message,
-    key,
-    headers = {},
-    ...marks
-  } = Object(shown) as {
+  const marks = Object(shown) as {
     readonly offset?: number;
     readonly timestamp: string;
     readonly message: unknown;
@@ -149,6 +144,7 @@ function recordOf(shown: unknown, messageText: MessageText): HttpConsumedRecord 
     readonly unparsed?: boolean;
     readonly json?: boolean;
   } & ShownDetails;
+  const { offset, timestamp, message, key, headers = {} } = marks;
   if (typeof offset !== "number") throw notOfNode();
   const decode =
     marks.encoding === "base64" ? bytesOf : marks.unparsed === true ? parsed : undefined;

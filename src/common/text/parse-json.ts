@@ -10,10 +10,16 @@
 const escapeInName = /\\.[^"\\]*"\s*:/;
 const colonNext = /\s*:/y;
 
-/** Returns what a correct `JSON.parse` would. @throws SyntaxError */
-export function parseJson(text: string): unknown {
+/**
+ * Returns what a correct `JSON.parse` would.
+ *
+ * @param hasOnlyOurNames Saves the search for escapes, if the value has no names that users choose.
+ * @throws SyntaxError
+ */
+export function parseJson(text: string, hasOnlyOurNames?: (value: unknown) => boolean): unknown {
   const value: unknown = JSON.parse(text);
-  if (!text.includes("\\") || !escapeInName.test(text)) return value;
+  if (!text.includes("\\") || hasOnlyOurNames?.(value) === true || !escapeInName.test(text))
+    return value;
   const { numbered, names } = numberNames(text);
   return restoreNames(JSON.parse(numbered), names);
 }

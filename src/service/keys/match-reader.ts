@@ -10,8 +10,9 @@
 import type { RecordMatch } from "../../common/api/keys/keys.js";
 import { spansIn } from "../../common/api/keys/record-match.js";
 import type { Span } from "../../common/api/keys/record-match.js";
+import { merged, plainBatches } from "../../common/api/merged-batch.js";
 import type { Lane } from "../../common/work-budget.js";
-import { cutOut, isHole, offsetDeltaBytes, slicesOf } from "../../common/record.js";
+import { cutOut, isHole, offsetDeltaBytes, partOf, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { pieceBytes } from "../../storage/record-cuts.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
@@ -98,7 +99,7 @@ export class MatchReader {
     const from = offsets?.[0] ?? offset;
     const isFew = to > offset && (offsets?.length ?? to - offset) <= few.count;
     const batches = await this.#parts.read(from, isFew ? Math.min(bytesMax, pieceBytes) : bytesMax);
-    return batches === undefined ? undefined : candidatesOf(batches, from);
+    return batches === undefined ? undefined : candidatesOf(merged(batches), from);
   }
 
   async #find(offset: number): Promise<KeyMatches> {
@@ -143,23 +144,21 @@ function endOf(batches: readonly RecordBatch[]): number {
   return last === undefined ? 0 : last.offset + last.count;
 }
 
-function batchOf({ offset, timestampMs, records }: RecordBatch, span: Span): RecordBatch {
-  const { ordinal, count, start, end } = span;
-  return { offset: offset + ordinal, count, timestampMs, records: records.subarray(start, end) };
-}
-
 /** The matches among at most `scanCount` records, in the form that the reader accepts. */
 export function pickMatches(
   batch: RecordBatch,
   spans: readonly Span[],
   { gaps }: RecordMatch,
 ): RecordBatch[] {
-  return gaps === true ? gappedMatchesIn(batch, spans) : matchesIn(batch, spans);
+  const isGapped = gaps === true && batch.timeDeltas === undefined;
+  return isGapped ? gappedMatchesIn(batch, spans) : matchesIn(batch, spans);
 }
 
-/** The matching records of a batch, in as few batches without gaps as possible. */
+/** The matching records of a batch, in as few batches without deltas as possible. */
 export function matchesIn(batch: RecordBatch, spans: readonly Span[]): RecordBatch[] {
-  return spans.map((span) => batchOf(batch, span));
+  return spans.flatMap(({ ordinal, count, start, end }) =>
+    plainBatches(partOf(batch, ordinal, count, batch.records.subarray(start, end))),
+  );
 }
 
 /** The matching records of at most `scanCount` records, in at most one batch. */
