@@ -43,9 +43,7 @@ export function withShards(
 export function withoutShards(match: RecordMatch | undefined): RecordMatch | undefined {
   if (match?.shards === undefined) return match;
   const { shards: _shards, ...rest } = match;
-  return "key" in rest || "keyPrefix" in rest || rest.contains !== undefined
-    ? (rest as RecordMatch)
-    : undefined;
+  return "key" in rest || "keyPrefix" in rest || rest.contains !== undefined ? rest : undefined;
 }
 
 /** The longest text to search for. With longer ones, `indexOf` can take quadratic time. */
