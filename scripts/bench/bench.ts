@@ -29,6 +29,7 @@ import { etcdTable, pointTable } from "./points/results.js";
 import { runIn, withStage } from "./points/stage.js";
 import { compareBullmq, redisMissing, redisVersion } from "./queues/bullmq.js";
 import { measureTenants } from "./queues/tenants.js";
+import { measureReads } from "./reads/measure-reads.js";
 import { tryFollowers } from "./sizes/followers.js";
 import { tryGrowth } from "./sizes/growth/try-growth.js";
 
@@ -99,6 +100,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   if (options.set === "exports") return measureExports(options, say);
   if (options.set === "overload") return measureOverload(options, say);
   if (options.set === "groups") return measureGroups(options, say);
+  if (options.set === "reads") return measureReads(options, say);
   if (options.isPaired) return compareClients(options, say);
   if (options.isCloud) return measureCloud(options, say);
   if (options.isGrowth) return tryGrowth(options, say);

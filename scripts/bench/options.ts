@@ -20,10 +20,13 @@ const help = `npm run bench -- [options]
   --set exports    instead, measure an NDJSON export and pages, beside a bare server
   --set overload   instead, measure the calls that succeed at 2 and 5 times the capacity
   --set groups     instead, measure a consumer group's rate and a rolling deploy, beside kafkajs
+  --set reads      instead, measure every way to read logs that were written singly and in bulk
+  --checkout DIR   with --set reads: measure this built checkout instead
   --rounds N       the turns of each side of a comparison (default 5)
   --followers N    instead, measure what N followers of different keys cost, and fail at a miss
   --growth         instead, measure the costs of large logs, and fail if one misses its aim
-  --sizes N,N      with --growth: the records in a log (default 500000,5000000)
+  --sizes N,N      the records in a log: with --growth (default 500000,5000000), or with
+                   --set reads (default 10000,1000000)
   --segments N,N   with --growth: the segments of a log (default 1000,10000)
   --seconds N      measure each round for N seconds (default 2.5, with --cloud 8)
   --warm-up N      run each round for N seconds before it is measured (default 1.5)
@@ -62,6 +65,7 @@ const sets = [
   "exports",
   "overload",
   "groups",
+  "reads",
 ] as const;
 const peers = ["etcd", "nats", "redis", "bullmq"] as const;
 
@@ -79,7 +83,8 @@ const flags = {
   records: { type: "string" },
   followers: { type: "string" },
   growth: { type: "boolean", default: false },
-  sizes: { type: "string", default: "500000,5000000" },
+  sizes: { type: "string" },
+  checkout: { type: "string" },
   segments: { type: "string", default: "1000,10000" },
   cloud: { type: "boolean", default: false },
   seconds: { type: "string" },
@@ -98,6 +103,7 @@ export interface BenchOptions {
   readonly peer: (typeof peers)[number] | undefined;
   readonly set: (typeof sets)[number];
   readonly against: string | undefined;
+  readonly checkout: string | undefined;
   /** Whether the systems take turns in short slices. */
   readonly isPaired: boolean;
   readonly shapes: readonly Shape[] | undefined;
@@ -149,6 +155,7 @@ export function readOptions(): BenchOptions | string {
     peer,
     set,
     against: values.against,
+    checkout: values.checkout === undefined ? undefined : resolve(values.checkout),
     isPaired,
     shapes: values.clients?.split(",").map(shapeOf),
     plant: amountOf("--plant", values.plant, 1000),
@@ -159,7 +166,10 @@ export function readOptions(): BenchOptions | string {
     records: numberOf(values.records),
     followers: numberOf(values.followers),
     isGrowth: values.growth,
-    sizes: countsOf("--sizes", values.sizes),
+    sizes: countsOf(
+      "--sizes",
+      values.sizes ?? (set === "reads" ? "10000,1000000" : "500000,5000000"),
+    ),
     segments: countsOf("--segments", values.segments),
     isCloud: values.cloud,
     warmCalls: countOf("--warm-calls", values["warm-calls"]) ?? (isPaired ? 10_000 : 5000),
