@@ -202,7 +202,7 @@ async function readFrom(
         );
       }
       for (const batch of batchesIn(frame, offset)) {
-        // A hole counts as one byte. Otherwise a request for a single batch could return many holes.
+        // A hole counts as one byte. Otherwise a request for one batch could return many holes.
         bytes += isHole(batch) ? 1 : batch.records.length;
         if (batches.length > 0 && bytes > bytesMax) return trimStart(batches, offset);
         batches.push(batch);

@@ -77,7 +77,8 @@ export class ServedBatches extends EventEmitter {
   }
 
   /** Called by the handler. @returns False, so that it waits for the event `drain`. */
-  write(batch: RecordBatch): boolean {
+  write(batch: RecordBatch, onTaken?: () => void): boolean {
+    if (onTaken !== undefined) this.once("drain", onTaken);
     this.#asked?.({ value: decodeConsumedBatch(encodeConsumedBatch(batch)) });
     return false;
   }

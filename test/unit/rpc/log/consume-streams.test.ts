@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { recordAttributes } from "../../../../src/common/record.js";
+import { encodeRecords, recordAttributes } from "../../../../src/common/record.js";
 import { Consistency } from "../../../../src/gen/log/v1/log.js";
 import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
@@ -129,6 +129,26 @@ describe.each([
     expect(read.mock.calls).toMatchObject([[21, { consistency }]]);
     expect(stream.mock.calls).toMatchObject([[{ consistency }]]);
   });
+});
+
+test("a stalled reader of joined batches has only one large batch written ahead", async () => {
+  const log = new MemoryLog();
+  const value = Buffer.alloc(128 * 1024);
+  const batch = { count: 1, timestampMs: 1, records: encodeRecords([{ value }]) };
+  vi.spyOn(log, "stream").mockImplementation(async function* () {
+    for (let offset = 0; offset < 8; offset += 1)
+      yield await Promise.resolve({ ...batch, offset, timeDeltas: Buffer.alloc(4) });
+  });
+  const clock = new ManualClock();
+  const lane = new WorkBudget(clock).lane("reads");
+  const shared = { lane, tails: new Tails(clock, lane), memory: new ReaderMemory(clock) };
+  const serve = consumeBatches({ recordsIn: () => log, clock, ...shared, readerBytesMax: 2 ** 20 });
+  const request = { offset: 0n, consistency: Consistency.LOCAL, format: 4, merges: true };
+  const call = Object.assign(new Call(), { request });
+  const { signal } = new AbortController();
+  void serve(call as never, { signal, scope: everyLog, span: undefined, cut: () => undefined });
+  await turns();
+  expect([call.count, call.untaken.length]).toEqual([1, 1]);
 });
 
 test("callers that share the end of a log get records with details in their own format", async () => {
