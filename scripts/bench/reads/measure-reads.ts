@@ -102,6 +102,8 @@ async function wayCosts(
   await restart(node, flags);
   await untilIdle(node);
   await untilZero(node, "proglog_compression_pending_bytes");
+  // The compression thread would end during a read, and its time would drop out of the node's sum.
+  if (flags.length > 0) await restart(node, flags);
   await gateway.untilReady();
   const costs: number[] = [];
   for (const { read, prepare, isOnce } of wanted) {

@@ -38,6 +38,9 @@ export class Reading {
     if (held === undefined || held.key !== key) {
       this.#violate("wrong-read", `gets ${value} at ${offset}, which isn't there`);
     }
+    if (copies?.some(({ timestampMs }) => timestampMs === record.timestampMs) !== true) {
+      this.#violate("wrong-read", `gets ${value} at ${offset} with the time ${record.timestampMs}`);
+    }
     const { log } = held;
     this.#handle.used(log, "a loop");
     const places = this.#places(log, Math.min(offset, log.startOffset));

@@ -3,8 +3,10 @@
  * simulator's model find them.
  */
 import type { Mutant } from "./mutant.js";
+import { readingMutants } from "./reading-mutants.js";
 
 export const modelMutants: readonly Mutant[] = [
+  ...readingMutants,
   {
     name: "epochs-of-a-deleted-cursor-forgotten",
     rule: "R-L3",
