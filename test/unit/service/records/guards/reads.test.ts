@@ -185,13 +185,19 @@ describe("a key with few records", () => {
     expect(await Promise.all(both)).toMatchObject([{ isWhole: true }, { isWhole: true }]);
   });
 
+  test("leaves evicted records to the client's consumer", async () => {
+    const { log, stored } = few();
+    Object.assign(stored.evicted, { at: () => ({}) });
+    expect(await readKey(log, { key: "k" }, {})).toEqual({ batches: [], isWhole: false });
+    expect(stored.read).not.toHaveBeenCalled();
+  });
+
   test.each<[string, (scene: Scene) => unknown]>([
     ["an index that lags", ({ index }) => index.newest.mockResolvedValue(undefined)],
     ["a long history", ({ index }) => index.newest.mockResolvedValue([...Array(9).keys()])],
     ["a hole", ({ stored }) => stored.read.mockResolvedValueOnce([holeOf(2, 1, 1)])],
     ["another key", ({ stored }) => stored.read.mockResolvedValueOnce([batchAt(2, "x")])],
     ["an error", ({ stored }) => stored.read.mockRejectedValueOnce(full)],
-    ["an eviction", ({ stored }) => Object.assign(stored.evicted, { at: () => ({}) })],
     ["a trim", (scene) => during(scene, 5, () => (scene.stored.startOffset = 3))],
     ["a rewrite", (scene) => during(scene, 5, () => (scene.stored.generation = 1))],
     [
