@@ -83,6 +83,8 @@ interface Round {
 
 /** How long a request may be without an answer before it is overdue. */
 export const overdueMs = 400;
+/** A request that may be held for longer causes probes, but isn't overdue before that time ends. */
+const longHoldMs = 3000;
 /** The timeout of a round of probes. It doubles if no server answers quickly. */
 const roundMs = { leastMs: 500, mostMs: 4000 };
 /** The pause between two rounds is a share of the time in which requests have been overdue. */
@@ -187,9 +189,14 @@ export class LivenessProbe {
       const checked = wait;
       timer = undefined;
       if (checked === undefined) return;
-      const { nextMs = -Infinity } = this.#rounds.get(health.of(request.server)) ?? {};
       const dueMs = checked.sinceMs + request.patienceMs;
-      if (clock.now() + 1 >= dueMs) this.overdue.add(request);
+      const isHeld = (request.heldMs ?? 0) > longHoldMs;
+      if (clock.now() + 1 >= (isHeld ? dueOf(request, checked) : dueMs)) {
+        // The pauses may have grown for requests that are only held.
+        if (this.overdue.size === 0) this.#rounds = new WeakMap();
+        this.overdue.add(request);
+      }
+      const { nextMs = -Infinity } = this.#rounds.get(health.of(request.server)) ?? {};
       const atMs = Math.max(dueMs, nextMs);
       const joined = (round = clock.now() + 1 < atMs ? undefined : this.#join(request.server));
       if (joined !== undefined) await joined.ended;

@@ -28,7 +28,7 @@ import type { Deadline } from "../retries.js";
 import { lowest } from "./health.js";
 import type { ProbeResponse } from "./liveness-probe.js";
 import { ranks, Servers, unpingedIdleMs } from "./servers.js";
-import type { ServersParts } from "./servers.js";
+import type { Need, ServersParts } from "./servers.js";
 
 /** The part of a node's status that the client uses. */
 export type ServerList = Pick<
@@ -288,10 +288,8 @@ export class Members extends Servers {
     return fit.splice((this.#turn += 1) % Math.max(1, fit.length), 1);
   }
 
-  override prepare(
-    limits: Deadline,
-    need: "anyone" | "leader" | "news",
-  ): Promise<void> | undefined {
+  override prepare(limits: Deadline, need: Need): Promise<void> | undefined {
+    if (need === "lastLeader" && this.#isReady(this.#leader)) return super.prepare(limits, need);
     if (need === "anyone" ? this.#members.length > 0 : this.#knowsTarget(need === "news")) {
       if (need === "anyone" && this.isStale) void this.refresh();
       return super.prepare(limits, need);

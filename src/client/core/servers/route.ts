@@ -80,7 +80,8 @@ export class ServerRoute implements Route {
   }
 
   next(limits: Deadline): string | Promise<string> {
-    const need = this.#isRead ? "anyone" : this.#isInDoubt ? "news" : "leader";
+    const usual = this.#kind === "append" ? "lastLeader" : "leader";
+    const need = this.#isRead ? "anyone" : this.#isInDoubt ? "news" : usual;
     return this.#servers.prepare(limits, need)?.then(() => this.#choose()) ?? this.#choose();
   }
 

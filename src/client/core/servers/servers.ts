@@ -38,6 +38,12 @@ export interface ServersParts extends Omit<ChoiceParts<Ballot>, "servers"> {
   readonly probe: LivenessProbeParts["ask"];
 }
 
+/**
+ * What a try must know first: any server; the leader as last known, which a producer's connection
+ * checks in the background; the leader from a recent list; or the leader from a new list.
+ */
+export type Need = "anyone" | "lastLeader" | "leader" | "news";
+
 /** Why a call would rather use another server, from the weakest reason to the strongest. */
 export const ranks = { fit: 0, doubtful: 1, avoided: 2, outOfReach: 3, silent: 4, foreign: 5 };
 const coolDown = { baseMs: 200, maxMs: 5000 };
@@ -127,7 +133,7 @@ export class Servers {
    *
    * @throws ProglogError; the signal's reason.
    */
-  prepare(limits: Deadline, _need: "anyone" | "leader" | "news"): Promise<void> | undefined {
+  prepare(limits: Deadline, _need: Need): Promise<void> | undefined {
     return this.choice.mayCall() ? undefined : this.choice.confirm(limits);
   }
 
