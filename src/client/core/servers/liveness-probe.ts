@@ -105,8 +105,10 @@ export class LivenessProbe {
   waitingCount = 0;
   /** The requests that are overdue. */
   readonly overdue = new Set<WatchedRequest>();
+  /** The requests that cause probes: the overdue ones, and those that are held for long. */
+  readonly #probed = new Set<WatchedRequest>();
   readonly #parts: LivenessProbeParts;
-  /** The latest round for each server, while any request is overdue. */
+  /** The latest round for each server, while any request causes probes. */
   #rounds = new WeakMap<object, Round>();
   /** The raised limits of the kinds of requests that have been slow behind a load balancer. */
   readonly #limitsMs = new Map<string, number>();
@@ -190,6 +192,7 @@ export class LivenessProbe {
       timer = undefined;
       if (checked === undefined) return;
       const dueMs = checked.sinceMs + request.patienceMs;
+      if (clock.now() + 1 >= dueMs) this.#probed.add(request);
       const isHeld = (request.heldMs ?? 0) > longHoldMs;
       if (clock.now() + 1 >= (isHeld ? dueOf(request, checked) : dueMs)) {
         // The pauses may have grown for requests that are only held.
@@ -214,7 +217,8 @@ export class LivenessProbe {
         const lateMs = clock.now() - dueOf(request, wait);
         this.#setLimit(request.kind, Math.max(wait.limitMs / 2, 2 * lateMs));
       }
-      if (this.overdue.delete(request) && this.overdue.size === 0) this.#rounds = new WeakMap();
+      this.overdue.delete(request);
+      if (this.#probed.delete(request) && this.#probed.size === 0) this.#rounds = new WeakMap();
       leave(round);
       wait = round = undefined;
       this.waitingCount -= 1;

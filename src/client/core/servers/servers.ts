@@ -151,7 +151,7 @@ export class Servers {
     return this.isDoubtful(address, failedCount) ? ranks.doubtful : ranks.fit;
   }
 
-  /** A node that its peers can't reach still answers probes. It comes last until it serves again. */
+  /** A node that its peers can't reach still answers probes. It's last until it serves again. */
   isDoubtful(_address: string, failedCount: number): boolean {
     return failedCount > 0;
   }

@@ -1,8 +1,14 @@
 /** Rules that only show in the requests that a client sends, or leaves open. */
+import { getEventListeners } from "node:events";
+
 import { expect, test } from "vitest";
 
+import { Requests } from "../../../../src/client/core/servers/requests.js";
+import { serversOf } from "../answers.js";
 import { manualHttp } from "../fetch/manual-http.js";
+import { refusal } from "../grpc/fake-cluster.js";
 import { ManualNodes, watch } from "../grpc/manual-nodes.js";
+import { ManualClock } from "../manual-clock.js";
 
 test("an append after a quiet minute goes to the leader at once, and asks one node", async () => {
   const nodes = new ManualNodes();
@@ -61,4 +67,44 @@ test("a timeout doesn't blame a server that holds a request on purpose", async (
   const append = watch(client.produce("plain", { timeoutMs: 100 }));
   await pass(200, "ab");
   expect(append.end).toMatchObject({ message: expect.not.stringContaining("didn't answer") });
+});
+
+test("an append that is denied gets one more try, with a new token", async () => {
+  const tokens = { epoch: 0, isAwaited: false, denied: () => void (tokens.epoch += 1) };
+  const nodes = Object.assign(new ManualNodes(), { tokens });
+  const append = watch(nodes.client().produce("x"));
+  for (let nth = 0; nth < 2; nth += 1) {
+    await nodes.clock.advance(1);
+    await nodes.appends.refuse(refusal("permission-denied"));
+  }
+  expect([tokens.epoch, nodes.appendStreams.length]).toEqual([1, 2]);
+  expect(append.end).toMatchObject({ code: "permission-denied", outcome: "not_applied" });
+});
+
+test("over HTTP, the pause of an append ends with its last call", async () => {
+  const { client, clock, next } = manualHttp();
+  const append = watch(client.produce("x", { timeoutMs: 100 }));
+  const problem = { code: "overloaded", detail: "", outcome: "not_applied", retryable: true };
+  const init = { status: 429, headers: { "retry-after": "30" } };
+  await (await next()).respond(Response.json(problem, init));
+  await clock.advance(200);
+  expect([append.end, clock.timerCount]).toMatchObject([{ code: "overloaded" }, 0]);
+});
+
+test("over HTTP, the append that fences an abandoned request is sent alone", async () => {
+  const { client, clock, next } = manualHttp();
+  watch(client.produce("left", { timeoutMs: 100 }));
+  const { producerId } = (await next()).body;
+  await clock.advance(200);
+  watch(client.produce("plain"));
+  watch(client.produce("named", { idempotencyKey: "a" }));
+  expect((await next(3000)).body).toMatchObject({ message: "plain", producerId, sequence: 1 });
+});
+
+test("a request leaves no listener on its signal, which other calls may share", async () => {
+  const requests = new Requests(serversOf(new ManualClock(), { isPinged: false }), undefined);
+  const { signal } = new AbortController();
+  const request = { server: "a", kind: "k", isRead: true };
+  await requests.run(request, { timeoutMs: 1000, signal }, async () => undefined);
+  expect(getEventListeners(signal, "abort")).toEqual([]);
 });
