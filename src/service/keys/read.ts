@@ -8,6 +8,7 @@
  */
 import { lastMax } from "../../common/api/keys/keys.js";
 import type { KeyRead, KeyReadRequest } from "../../common/api/keys/keys.js";
+import type { Clock } from "../../common/clock.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService, ReadOptions } from "../api.js";
 import type { ReaderMemory } from "../readers/reader-memory.js";
@@ -18,6 +19,8 @@ import { batchesOf } from "../records/tails.js";
 const bytesMax = 16 * 1024;
 /** Limits the batches per call, because each may need a disk read, and they share one timeout. */
 const batchesMax = 64;
+/** With a slow disk, the response ends after this time, once it has a few batches. */
+const slow = { afterMs: 500, batchesMin: 2 };
 const isCold = new Error("The read needs the bucket.");
 
 /** @throws the errors of `LogService.stream`; the signal's reason. */
@@ -29,6 +32,7 @@ export async function readKey(
     span,
     readers,
   }: Pick<ReadOptions, "signal" | "span"> & { readonly readers?: ReaderMemory | undefined },
+  clock?: Pick<Clock, "now">,
 ): Promise<KeyRead> {
   const { key, last } = request;
   if (last !== undefined && (last < 1 || last > lastMax))
@@ -51,12 +55,15 @@ export async function readKey(
   const metered = signal && readers?.stream({ log, signal, cut: () => undefined }, range, open);
   const batches: RecordBatch[] = [];
   let bytes = 0;
+  const untilMs = (clock?.now() ?? 0) + slow.afterMs;
   try {
     for await (const delivery of metered ?? open()) {
       for (const batch of batchesOf(delivery)) {
         if (batch.records.length === 0) continue;
         bytes += batch.records.length;
-        if (bytes > bytesMax || batches.length === batchesMax) return { batches, isWhole: false };
+        const isSlow = batches.length >= slow.batchesMin && (clock?.now() ?? 0) > untilMs;
+        if (isSlow || bytes > bytesMax || batches.length === batchesMax)
+          return { batches, isWhole: false };
         // Copy the records, because a view would keep the whole read buffer in memory.
         batches.push({ ...batch, records: Buffer.from(batch.records) });
       }

@@ -117,4 +117,6 @@ export class Requests {
 }
 
 /** The reason for ending a request. A new error would cost more than the request. */
-export const requestEnded = new ProglogError("unavailable", "The request has ended.");
+export const requestEnded = new ProglogError("unavailable", "The request has ended.", {
+  outcome: null,
+});

@@ -185,6 +185,14 @@ describe("a key with few records", () => {
     expect(await Promise.all(both)).toMatchObject([{ isWhole: true }, { isWhole: true }]);
   });
 
+  test("ends its response early if the disk is slow", async () => {
+    const { log, stored, index } = few();
+    index.newest.mockResolvedValue(undefined);
+    const clock = { now: () => 200 * stored.read.mock.calls.length };
+    const { batches, isWhole } = await readKey(log, { key: "k" }, {}, clock);
+    expect([batches.length, isWhole]).toEqual([2, false]);
+  });
+
   test("leaves evicted records to the client's consumer", async () => {
     const { log, stored } = few();
     Object.assign(stored.evicted, { at: () => ({}) });
