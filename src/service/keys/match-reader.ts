@@ -10,15 +10,24 @@
 import type { RecordMatch } from "../../common/api/keys/keys.js";
 import { spansIn } from "../../common/api/keys/record-match.js";
 import type { Span } from "../../common/api/keys/record-match.js";
-import { merged, plainBatches } from "../../common/api/merged-batch.js";
+import { merged } from "../../common/api/merged-batch.js";
 import type { Lane } from "../../common/work-budget.js";
-import { cutOut, isHole, offsetDeltaBytes, partOf, slicesOf } from "../../common/record.js";
+import {
+  cutOut,
+  isHole,
+  offsetDeltaBytes,
+  partOf,
+  slicesOf,
+  timeDeltaBytes,
+} from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { pieceBytes } from "../../storage/record-cuts.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
 
 export interface MatchReaderParts {
   readonly match: RecordMatch;
+  /** True if the reader accepts joined batches (merged-batch.ts). */
+  readonly merges?: boolean | undefined;
   /** Undefined if the log has no index. */
   readonly index: () => Promise<Pick<KeyIndex, "find" | "to"> | undefined>;
   /** Reads the batches from an offset on; undefined if the offset has been trimmed. */
@@ -99,7 +108,7 @@ export class MatchReader {
     const from = offsets?.[0] ?? offset;
     const isFew = to > offset && (offsets?.length ?? to - offset) <= few.count;
     const batches = await this.#parts.read(from, isFew ? Math.min(bytesMax, pieceBytes) : bytesMax);
-    return batches === undefined ? undefined : candidatesOf(merged(batches), from);
+    return batches && candidatesOf(this.#parts.merges === true ? merged(batches) : batches, from);
   }
 
   async #find(offset: number): Promise<KeyMatches> {
@@ -150,14 +159,13 @@ export function pickMatches(
   spans: readonly Span[],
   { gaps }: RecordMatch,
 ): RecordBatch[] {
-  const isGapped = gaps === true && batch.timeDeltas === undefined;
-  return isGapped ? gappedMatchesIn(batch, spans) : matchesIn(batch, spans);
+  return gaps === true ? gappedMatchesIn(batch, spans) : matchesIn(batch, spans);
 }
 
-/** The matching records of a batch, in as few batches without deltas as possible. */
+/** The matching records of a batch, in as few batches without gaps as possible. */
 export function matchesIn(batch: RecordBatch, spans: readonly Span[]): RecordBatch[] {
-  return spans.flatMap(({ ordinal, count, start, end }) =>
-    plainBatches(partOf(batch, ordinal, count, batch.records.subarray(start, end))),
+  return spans.map(({ ordinal, count, start, end }) =>
+    partOf(batch, ordinal, count, batch.records.subarray(start, end)),
   );
 }
 
@@ -175,8 +183,13 @@ function gappedMatchesIn(batch: RecordBatch, spans: readonly Span[]): RecordBatc
       deltaAt = offsetDeltas.writeUInt16BE(span.ordinal - first + nth, deltaAt);
     }
   }
-  const { offset, timestampMs } = batch;
-  return [{ offset: offset + first, count, timestampMs, records, offsetDeltas }];
+  const { offset, timestampMs, timeDeltas } = batch;
+  const gapped = { offset: offset + first, count, timestampMs, records, offsetDeltas };
+  if (timeDeltas === undefined) return [gapped];
+  const times = spans.map(({ ordinal, count: length }) =>
+    timeDeltas.subarray(ordinal * timeDeltaBytes, (ordinal + length) * timeDeltaBytes),
+  );
+  return [{ ...gapped, timeDeltas: Buffer.concat(times) }];
 }
 
 /** A batch without records: there are no further matches before the offset. */

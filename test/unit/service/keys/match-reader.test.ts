@@ -154,3 +154,24 @@ test("a scan crosses a hole without work for its offsets", async () => {
   expect(await reader.next(0, 1000)).toMatchObject([found, { offset: far + 1, count: 0 }]);
   expect(work).toBeLessThan(10);
 });
+
+test.each([
+  ["one batch for each append", false, 90],
+  ["one batch for all appends, if it accepts that", true, 1],
+])("a reader with gaps gets %s", async (_, merges, count) => {
+  const appends = batchesOf(dense).map((batch) => ({ ...batch, timestampMs: batch.offset }));
+  const reader = new MatchReader({
+    match: { key: "wanted", gaps: true },
+    merges,
+    index: async () => undefined,
+    read: async () => appends.slice(0, 90),
+    lane: { take: () => undefined },
+  });
+  const batches = (await reader.next(0, Infinity))?.slice(0, -1) ?? [];
+  const records = batches.flatMap((batch) => [...decodeBatch(batch)]);
+  expect(records.map(({ offset, timestampMs }) => [offset, timestampMs])).toEqual(
+    dense.map((offset) => [offset, offset - (offset % batchCount)]),
+  );
+  expect(batches).toHaveLength(count);
+  expect(batches.some(({ timeDeltas }) => timeDeltas !== undefined)).toBe(merges);
+});
