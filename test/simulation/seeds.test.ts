@@ -72,6 +72,7 @@ const rareCases = {
   "two readers commit around a trim": runOf("slow", 4127161559),
   "a loop skips records after another's first commit": runOf("slow", 708813820),
   "a move to a trimmed offset meets a first commit": runOf("slow", 708813460),
+  "two loops read over HTTP at once": runOf("careless", 3028057273),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

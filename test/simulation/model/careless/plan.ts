@@ -84,7 +84,9 @@ export function withCareless(plan: Plan): Plan {
       logNames: random.pick([["a"], ["a", "b"], ["a", "default"]]),
     },
   };
-  return careless.isCalm ? calm : withFaults(calm, random);
+  if (!careless.isCalm) return withFaults(calm, random);
+  // A refused read waits a second before it tries again, which can be longer than its timeout.
+  return { ...calm, options: { ...calm.options, streamsMax: 100 } };
 }
 
 function planCalls(random: SeededRandom): CarelessPlan {
