@@ -2,8 +2,8 @@
  * Counts the jobs that wait behind dead ones in a queue with strict order, and hands them back to
  * their key queues when they are released (docs/internals/queues.md).
  *
- * A few released jobs are fetched like other due jobs, while the queue waits. A key can have a
- * million, though. Those are added in the background, and only their own key waits.
+ * A key can have a million released jobs, and their records may be in a slow bucket. So they are
+ * added in the background, and only released keys wait.
  *
  * Invariant: no job of a released key starts before all of its released jobs have been added.
  * Tested in `test/unit/service/queues/strict-order.test.ts`: "a large release keeps its order, and
@@ -11,7 +11,7 @@
  */
 import { nextTurn } from "../../common/callbacks.js";
 import type { Clock } from "../../common/clock.js";
-import { pageJobs } from "../../state-machine/queues/job-pages.js";
+import { pageOf } from "../../state-machine/queues/job-pages.js";
 import type { Queue } from "../../state-machine/queues/table.js";
 import { isBlocked } from "../../state-machine/queues/table.js";
 import type { ParkingParts } from "./parking.js";
@@ -68,25 +68,30 @@ export interface ReleasesParts extends Pick<ParkingParts, "queue"> {
 export class Releases {
   isClosed = false;
   readonly #parts: ReleasesParts;
-  /** The hash of each key that waits for its jobs to be added, by its former dead job. */
-  readonly #pending = new Map<number, number>();
+  /** Each key that waits for its jobs to be added, by its former dead job. */
+  readonly #pending = new Map<number, { readonly hash: number }>();
 
   constructor(parts: ReleasesParts) {
     this.#parts = parts;
   }
 
-  /** Call this when a job no longer blocks those behind it. A repeat does no harm. */
+  /**
+   * Call this when a job no longer blocks those behind it. With strict order, this also adds the
+   * job itself, if it's waiting. A repeat does no harm.
+   */
   release(offset: number): void {
     const { queue, readyJobs, recheck } = this.#parts;
     const { jobs, settings } = queue;
-    const pages = [...jobs.pagesBehind(offset)];
-    const isLarge = settings.order === "strict" && (jobs.behind.get(offset) ?? 0) > pageJobs;
-    const first = isLarge && jobs.parkedIn(pages[0] ?? 0).find(({ after }) => after === offset);
-    if (!first) for (const page of pages) recheck(page);
-    else if (!this.#pending.has(offset)) {
-      this.#pending.set(offset, first.hash);
-      readyJobs.holdHash(first.hash, 1);
+    if (settings.order !== "strict") {
+      for (const page of jobs.pagesBehind(offset)) recheck(page);
+      return;
     }
+    const own = jobs.parked(offset);
+    const hash = own?.state === "waiting" ? own.hash : jobs.hashBehind(offset);
+    if (hash === undefined) return;
+    if (!this.#pending.has(offset)) readyJobs.holdHash(hash, 1);
+    // A new object makes `#addAll` start again, because it may have passed jobs that were blocked.
+    this.#pending.set(offset, { hash });
   }
 
   /** Starts to add the jobs of the keys that wait, unless that is under way. */
@@ -97,7 +102,9 @@ export class Releases {
   async #addAll(): Promise<void> {
     const { clock, queue, readyJobs, readKeys, add } = this.#parts;
     const batch = new Map(this.#pending);
-    const pages = new Set(batch.keys().flatMap((offset) => queue.jobs.pagesBehind(offset)));
+    const pages = new Set(
+      batch.keys().flatMap((offset) => [pageOf(offset), ...queue.jobs.pagesBehind(offset)]),
+    );
     // The jobs behind one dead job have the same key, so most of their records needn't be read.
     const samples = new Map<number, KeyedJob>();
     for (const page of Float64Array.from(pages).sort()) {
@@ -105,7 +112,8 @@ export class Releases {
       await nextTurn(clock);
       if (this.isClosed) return;
       const unread = new Map<number, number>();
-      for (const { offset, after = -1 } of queue.jobs.parkedIn(page)) {
+      for (const { offset, state, after = offset } of queue.jobs.parkedIn(page)) {
+        if (state !== "behind" && state !== "waiting") continue;
         const sample = samples.get(after);
         if (sample !== undefined) add({ ...sample, offset });
         else if (batch.has(after)) unread.set(offset, after);
@@ -115,9 +123,10 @@ export class Releases {
         add(job);
       });
     }
-    for (const [offset, hash] of batch) {
+    for (const [offset, key] of batch) {
+      if (this.#pending.get(offset) !== key) continue;
       this.#pending.delete(offset);
-      readyJobs.holdHash(hash, -1);
+      readyJobs.holdHash(key.hash, -1);
     }
   }
 }

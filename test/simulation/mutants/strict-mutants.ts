@@ -26,8 +26,8 @@ export const strictMutants: readonly Mutant[] = [
     rule: "R-L5",
     why: "blocked jobs never run, or newer ones overtake them, once their dead job is gone",
     file: "src/service/queues/blocked-jobs.ts",
-    find: "if (!first) for (const page of pages) recheck(page);",
-    replace: "if (!first) void recheck;",
+    find: "[pageOf(offset), ...queue.jobs.pagesBehind(offset)]",
+    replace: "[pageOf(offset)].filter(() => queue.jobs.parked(offset))",
   },
   {
     name: "strict-new-leader-forgets-released-jobs",

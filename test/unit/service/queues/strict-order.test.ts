@@ -97,6 +97,34 @@ test.for([{}, { tenantSeparator: "/" }])(
   },
 );
 
+test("a job that dies and is retried again during its release keeps the order", async () => {
+  const world = await start(strict, 3);
+  const count = 600;
+  await block(world, ...Array<string>(count).fill("a"));
+  await world.change("run", "dead");
+  expect(await world.take("a", { waitMs: 1000 })).toEqual(["0/1"]);
+
+  // The new leader has added the first page's jobs when the job dies again.
+  const gate = Promise.withResolvers<undefined>();
+  const records = Reflect.get(JobReader.prototype, "records");
+  using _ = vi.spyOn(JobReader.prototype, "records").mockImplementation(async function* (
+    this: JobReader,
+    log,
+    offsets,
+  ) {
+    yield* records.call(this, log, offsets);
+    if (offsets.length > 100) await gate.promise;
+  });
+  await world.newLeader();
+  await world.take("a", { holding: [world.lease(0)] });
+  await world.fail(0);
+  await world.take();
+  await world.change("run", "dead");
+  await world.add("a");
+  gate.resolve(undefined);
+  expect(await drain(world)).toEqual(Array.from({ length: count + 1 }, (_, nth) => `${nth}/1`));
+});
+
 test("beyond half of the table, jobs keep their order but count as waiting", async () => {
   const world = await start(strict);
   world.limit(1000, 6);
