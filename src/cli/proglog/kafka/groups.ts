@@ -1,6 +1,6 @@
 /**
  * `proglog groups`: lists consumer groups, shows one, or resets it for a whole topic. It covers
- * Kafka's groups, and the shared cursors that have consumers.
+ * Kafka's groups, and shared cursors.
  *
  * The names of groups and members come from Kafka's clients, so they are written as plain text.
  */
@@ -23,14 +23,14 @@ import { isOn, textFlag, textOf } from "../flags.js";
 import { escapeLine } from "../queues/lines.js";
 import { tableLines } from "../table.js";
 import { parseTime, timeForms } from "../time-flag.js";
-import { printCommand, stoppedAdvice } from "./print-command.js";
+import { printCommand } from "./print-command.js";
 
 /** A row of the list names at most this many topics. */
 const topicsShownMax = 5;
 
 /** A shared cursor, in the form of Kafka's groups. Its log is its only topic. */
 interface SharedGroup extends Omit<GroupSummary, "state"> {
-  readonly state: "shared";
+  readonly state: "shared" | "stopped";
   readonly consumers: NonNullable<CursorDescription["consumers"]>;
 }
 
@@ -74,9 +74,7 @@ function planOf(split: SplitArguments): RunCommand {
       isJson,
       async (calls, session) => {
         const shared = await sharedGroups(session, ({ log }) => log === (topic ?? log));
-        const groups = [...(await calls.groups(topic)), ...shared];
-        if (groups.length === 0 && !isJson) session.context.complain(stoppedAdvice);
-        return groups;
+        return [...(await calls.groups(topic)), ...shared];
       },
       listLines,
     );
@@ -114,10 +112,14 @@ async function sharedGroups(
   isWanted: (cursor: CursorDescription) => boolean,
 ): Promise<SharedGroup[]> {
   const cursors = (await client.allCursors({ timeoutMs, signal }).catch(noneIfForbidden)) ?? [];
-  return cursors.filter(isWanted).flatMap(({ log, name, lag, deleted, consumers }) => {
-    if (consumers === undefined) return [];
+  return cursors.filter(isWanted).flatMap((cursor) => {
+    const { log, name, lag, deleted, consumers = [], epoch, holder, group } = cursor;
+    // Only shares and claims raise the epoch. Once they have ended, nothing tells them apart.
+    const isStopped = epoch > 0 && holder === null && group === undefined;
+    if (consumers.length === 0 && !isStopped) return [];
+    const state = consumers.length > 0 ? "shared" : "stopped";
     const sums = { memberCount: consumers.length, lag, ...(deleted !== undefined && { deleted }) };
-    return { name, state: "shared", ...sums, topics: [{ topic: log, lag }], consumers };
+    return { name, state, ...sums, topics: [{ topic: log, lag }], consumers };
   });
 }
 
@@ -160,6 +162,7 @@ function sharedLines(groups: readonly SharedGroup[]): string[] {
   const rows = groups.flatMap(({ topics, consumers }) =>
     consumers.map(({ holder, shardCount, lag }) => [topics[0]?.topic, holder, shardCount, lag]),
   );
+  if (rows.length === 0) return listLines(groups);
   return [...listLines(groups), "", ...lagTable(["LOG", "CONSUMER", "SHARDS", "LAG"], rows)];
 }
 

@@ -9,12 +9,10 @@ import { errorLineOf } from "../error-line.js";
 import { exitCodeOf, exitCodes } from "../exit-codes.js";
 import { escapeLine } from "../queues/lines.js";
 
-export const stoppedAdvice = "For shared cursors without consumers, run proglog cursors --all.";
-
 /** The usual remedies for these codes are about logs and cursors. */
 const remedies = {
   "unknown-log": "Run proglog topics to see them.",
-  "unknown-cursor": `Run proglog groups to see them. ${stoppedAdvice}`,
+  "unknown-cursor": "Run proglog groups to see them.",
   "cursor-taken": "Run proglog groups show to see the members.",
 };
 

@@ -129,6 +129,12 @@ test("a shared cursor with consumers is listed beside Kafka's groups", async () 
   expect(rows).toContainEqual(["orders", "pod-1", "256", "2"]);
   expect((await run("groups", "show", "none")).complaints.join()).toContain('no group "none"');
   await done(consumer.return());
+
+  await done(cluster.client().log("orders").setCursor("plain", 0));
+  expect((await run("groups", "--topic", "orders")).rows.slice(1, -1)).toEqual([
+    ["billing", "stopped", "0", "2", "orders"],
+  ]);
+  expect(await json("groups", "show", "billing")).toMatchObject([{ state: "stopped" }]);
 });
 
 test("a reset goes to a time or to either end in one entry, and creates missing offsets", async () => {
