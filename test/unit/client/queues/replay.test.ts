@@ -59,6 +59,19 @@ test.for([undefined, "k"])("results and events are those since a rewind (key %s)
   await worker.drained();
   expect((await queue.result(0)).record?.text()).toBe("run 2");
   expect((await queue.history(0)).map(({ endedAtMs }) => endedAtMs >= rewoundAtMs)).toEqual([true]);
+
+  // Later rewinds that start after the job don't bring its first run back.
+  for (const from of [1, 2, 2]) {
+    await queue.add("y", { key });
+    await worker.drained();
+    await cluster.advance(1000);
+    await queue.rewind(from);
+    await worker.drained();
+  }
+  const texts = [];
+  for (const offset of [0, 1]) texts.push((await queue.result(offset)).record?.text());
+  expect(texts).toEqual(["run 2", "run 4"]);
+  expect((await queue.history(0)).map(({ endedAtMs }) => endedAtMs >= rewoundAtMs)).toEqual([true]);
 });
 
 test("drained() ignores delayed, dead and blocked jobs, and rejects after a close", async () => {

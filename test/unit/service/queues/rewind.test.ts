@@ -118,3 +118,22 @@ test("a rewind and strict order are refused until the cluster can have format 12
   expect(ensure.mock.calls).toEqual([[12], [12], [12]]);
   expect(await world.status()).toMatchObject({ order: "key" });
 });
+
+test("a paused queue isn't drained while a new leader doesn't know its running jobs", async () => {
+  const world = await start({ leaseMs: 60_000 }, 3);
+  await world.add("a");
+  await world.take();
+  await world.set({ paused: true });
+  await world.newLeader();
+  const queue = world.cluster.client().log(named.log).queue(named.name);
+  const onDrained = vi.fn();
+  const draining = queue
+    .work(() => undefined)
+    .drained()
+    .then(onDrained);
+  await world.cluster.advance(5000);
+  expect(onDrained).not.toHaveBeenCalled();
+  await world.take("a", { holding: [world.lease(0)] });
+  await world.done(0);
+  await world.run(draining);
+});
