@@ -9,7 +9,6 @@
  * its own server over a new connection, because a load balancer or a firewall may have forgotten
  * the connection of the stream.
  */
-import { withoutShards } from "../../../common/api/keys/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Range } from "../log-base.js";
 import type { Batch, ReadSource } from "./read-source.js";
@@ -60,9 +59,10 @@ export class RecordFinder {
     if (others.length === 0) servers.lookBehind(address);
     const last = servers.isPinged ? (isLeadersTurn ? undefined : spared) : address;
     const holderOf = async (offset: number) => this.#find(others, last, offset, signal);
-    // A stream by shard is silent only at the end of the log, like one without a filter.
-    const match = withoutShards(this.#range.match);
-    const isFiltered = match !== undefined && !servers.liveness.isBalanced(address);
+    const { match } = this.#range;
+    // With only shards as its filter, a stream is silent only at the end of the log.
+    const mayBeSilent = ["key", "keyPrefix", "contains"].some((name) => name in (match ?? {}));
+    const isFiltered = mayBeSilent && !servers.liveness.isBalanced(address);
     if (lag === undefined || !isFiltered) return holderOf(next);
     return lag.betterThan(address, { next, signal, holderOf });
   }
