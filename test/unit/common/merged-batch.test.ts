@@ -53,6 +53,8 @@ test.each([
   ["the stub at the end of a log", [batchAt(0, 1), stubAt(1, batchAt(0, 1))]],
   ["a progress report", [batchAt(0, 1), batchAt(1, 0, 0)]],
   ["a large batch", [batchAt(0, 1), batchAt(1, 1, 1, 40_000), batchAt(2, 1)]],
+  ["a record that is 2^16 offsets later", [batchAt(0, 1), batchAt(2 ** 16, 1)]],
+  ["a record with an earlier time", [batchAt(0, 2), batchAt(1, 1)]],
   ["a record that is 50 days newer", [batchAt(0, 1), batchAt(1, 1 + 2 ** 32)]],
 ])("%s stays apart", (_, batches) => {
   expect(merged(batches, { gaps: true })).toEqual(batches);

@@ -1,6 +1,10 @@
 /** A group's consumers get their records from reads that the node filters and shares. */
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
+import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
+import { holeOf } from "../../../../src/common/holes.js";
+import { PulledBatches } from "../../../../src/testing/simulated/pulled-batches.js";
+import { ServedBatches } from "../../../../src/testing/simulated/served-batches.js";
 import { groupWorld, range } from "./group-world.js";
 
 /** Two consumers that have handled 100 records. */
@@ -42,4 +46,42 @@ test("a group doesn't get erased records from a read that it has just shared", a
   while ((await log.erasures())[0]?.state === "pending") await readAgain();
   const got = (await readAgain()).filter((offset) => offset < 100);
   expect(got).toEqual(range(0, 100).filter((offset) => offset % 50 !== 7));
+});
+
+test("the node sends each record to one consumer only", async () => {
+  const { readAgain } = await pair();
+  const write = vi.spyOn(ServedBatches.prototype, "write");
+  onTestFinished(() => write.mockRestore());
+  await readAgain();
+  expect(write.mock.calls.reduce((sum, [{ count }]) => sum + count, 0)).toBe(100);
+});
+
+test("a read by shard fails at a trimmed offset, even if the node has just read it", async () => {
+  const { cluster, admin } = await pair();
+  const { id } = await admin.createLog("positions");
+  const { core } = cluster.node("n1").life ?? expect.unreachable();
+  const match = { shards: new Map(range(0, 256).map((shard) => [shard, 0])) };
+  const from = { kind: "offset", offset: 0 } as const;
+  const stream = core.logs.records(id).stream({ from, follow: true, match });
+  // The trim happens after the stream has checked its start.
+  const startOffset = vi.spyOn(core.replica.logs.at(id), "startOffset", "get");
+  startOffset.mockReturnValueOnce(0).mockReturnValue(50);
+  const first = stream.next().catch((error: unknown) => error);
+  await cluster.advance(10);
+  expect(await first).toMatchObject({ code: "offset-trimmed" });
+});
+
+test("a consumer accepts the holes of a node that ignores its shards, as 0.12.0 does", async () => {
+  const hole = holeOf(0, 5, 1);
+  const next = async () => Promise.resolve({ value: hole });
+  const channel = { consumeBatches: () => new PulledBatches(next, () => undefined) };
+  const match = { shards: new Map([[1, 0]]) };
+  const reader = new BatchReader(channel as never, { match } as never);
+  await new Promise<void>((resolve) => {
+    const stop = reader.onNext(() => {
+      stop();
+      resolve();
+    });
+  });
+  expect(reader.take()).toBe(hole);
 });

@@ -14,7 +14,7 @@ import type { RecordBatch } from "../../../../src/common/record.js";
 import { finish } from "../../../../src/common/work-budget.js";
 import type { Lane } from "../../../../src/common/work-budget.js";
 import { ShardChunks } from "../../../../src/service/keys/shard-chunks.js";
-import { shardAt } from "../../../../src/service/keys/shard-filter.js";
+import { ofShards, shardAt } from "../../../../src/service/keys/shard-filter.js";
 import { ShardReader } from "../../../../src/service/keys/shard-reader.js";
 import { ManualClock } from "../../client/manual-clock.js";
 
@@ -55,7 +55,7 @@ function world(bytesMax = Infinity) {
     return got.flatMap((batch) => [...decodeBatch(batch)]);
   };
   const stored = () => batches.flatMap((batch) => [...decodeBatch(batch)]);
-  return { clock, batches, log, readerOf, readAll, stored };
+  return { clock, chunks, batches, log, readerOf, readAll, stored };
 }
 
 function shareOf(nth: number, of: number, first = 0): Shards {
@@ -94,6 +94,26 @@ test("no consumer gets a record that a rewrite has removed since its chunk was r
   log.generation += 1;
   const offsets = (await readAll(shareOf(0, 1), 0, 8)).map(({ offset }) => offset);
   expect(offsets).toEqual([0, 1, 2, 3, 4, 6, 7]);
+});
+
+test("one call returns a bounded part of a backlog, and passes nothing beyond its end", async () => {
+  const reader = world().readerOf(shareOf(0, 1));
+  expect((await reader.next(0, count))?.at(-1)).toMatchObject({ offset: 200, count: 0 });
+  expect((await reader.next(200, 250))?.at(-1)).toMatchObject({ offset: 250, count: 0 });
+});
+
+test("no consumer gets the chunk of another log", async () => {
+  const { chunks, readAll } = world();
+  await readAll(shareOf(0, 1));
+  const read = async (): Promise<RecordBatch[]> => Promise.resolve([holeOf(0, 3, 1)]);
+  expect(await chunks.at({ generation: 0 }, 0, read)).toEqual({ from: 0, to: 3, parts: [] });
+});
+
+test("a filter keeps the record at a shard's first offset, and reports the one before", () => {
+  const records = encodeRecords([{ value: Buffer.alloc(1) }]);
+  const batch = { offset: 9, count: 1, timestampMs: 1, records };
+  expect(ofShards(batch, shareOf(0, 1, 9))).toEqual([batch]);
+  expect(ofShards(batch, shareOf(0, 1, 10))).toMatchObject([{ offset: 10, count: 0 }]);
 });
 
 test("the records before an error arrive, and a failed read isn't remembered", async () => {
