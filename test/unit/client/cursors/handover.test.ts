@@ -81,6 +81,26 @@ test.each([1000, 30_000])("a stream that commits every %i ms finishes its record
   expect([await sizes(), offsets()]).toEqual([[128, 128], range(0, 16)]);
 });
 
+test("a stream keeps its keys while one of its commits waits through an outage", async () => {
+  const { cluster, produce, join, offsets, sizes } = await slowWorld();
+  let stream: Promise<unknown> = Promise.resolve();
+  const finish = ([record]: CursorRecord[]): undefined => {
+    stream = stream.then(async () => cluster.clock.sleep(1000)).then(async () => record?.commit());
+  };
+  await produce(16);
+  join({ max: 1, finish, leaseMs: 30_000 });
+  await cluster.advance(1500);
+  join({ leaseMs: 30_000 });
+  await cluster.advance(7000);
+  const [node] = cluster.nodes;
+  node?.crash();
+  await cluster.advance(14_000);
+  await node?.restart();
+  await cluster.advance(30_000);
+  await stream;
+  expect([await sizes(), offsets()]).toEqual([[128, 128], range(0, 16)]);
+});
+
 test("a consumer that commits every 400th record gets records until it does", async () => {
   const { cluster, join, offsets, sizes, traffic } = await slowWorld();
   const finish = ([record]: CursorRecord[]) =>

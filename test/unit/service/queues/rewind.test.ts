@@ -137,3 +137,32 @@ test("a paused queue isn't drained while a new leader doesn't know its running j
   await world.done(0);
   await world.run(draining);
 });
+
+test("earlier jobs that were blocked, and are waiting now, are skipped", async () => {
+  const world = await start({ order: "strict", attempts: 1 });
+  await world.add("a", "a");
+  await world.take();
+  await world.fail(0);
+  await world.take();
+  await world.change("drop", "dead");
+  expect(await rewind(world, "latest")).toMatchObject({ waiting: 0, blocked: 0 });
+  expect(await jobAt(world, 1)).toMatchObject({ state: "finished", outcome: "unknown" });
+});
+
+test("a rewind starts no earlier than the oldest record that retention has left", async () => {
+  const world = await start();
+  await world.add("a", "b", "c");
+  await world.run(world.core().replica.trim([[1, 2]]));
+  expect(await rewind(world, 0)).toMatchObject({ waiting: 1, skipped: 0 });
+  expect(await world.take()).toEqual(["2/1"]);
+});
+
+test("after a rewind, a new queue of the log still needs a start", async () => {
+  const world = await start();
+  await world.add("a");
+  await world.take();
+  await world.done(0);
+  await rewind(world, 0);
+  const putting = world.queues().put({ ...named, name: "other", settings: {} });
+  await expect(world.run(putting)).rejects.toMatchObject({ code: "unsafe-change" });
+});

@@ -201,3 +201,23 @@ test("strict order excludes priorities and only: newest", async () => {
   await world.set({ order: "key", priorities: true });
   await expect(world.set({ order: "strict" })).rejects.toMatchObject(refusal);
 });
+
+test("retention by size releases the jobs behind a dead one that it deletes", async () => {
+  const world = await start(strict);
+  await block(world, "a", "a", "a");
+  await world.run(world.core().replica.trim([[1, 1]]));
+  await world.add("a");
+  expect(await drain(world)).toEqual(["1/1", "2/1", "3/1"]);
+});
+
+test("a job that is cancelled just before it would be blocked stays cancelled", async () => {
+  const world = await start(strict);
+  await block(world, "a");
+  await world.add("a");
+  const { id: queue } = await world.status();
+  const { replica } = world.core();
+  await world.run(replica.change("queues", { type: "cancel", queue, offsets: [1] }));
+  await world.run(replica.change("queues", { type: "block", queue, jobs: [[1, 0]] }));
+  await world.change("drop", "dead");
+  expect(await drain(world)).toEqual([]);
+});
