@@ -162,7 +162,7 @@ export class JobHistory {
         );
       case "block": {
         const { after = Infinity } = event.parked ?? {};
-        const dead = queue.eventsOf(after).findLast(({ at }) => at <= event.at);
+        const dead = queue.eventsOf(after).findLast(({ index }) => index <= event.index);
         this.#scene.world.count("jobs-blocked");
         return after < record.offset && queue.log.records[after]?.key === record.key && isEnd(dead);
       }
