@@ -262,20 +262,25 @@ describe.each(Object.entries(data))("%s", (kind, row) => {
 
 test("read() and last() of an HttpClient share its limit on concurrent requests", async () => {
   let count = 0;
+  let gate = Promise.resolve();
   const counted: typeof fetch = async (...request) => {
     count += 1;
+    await gate;
     return fetch(...request);
   };
   const client = overHttp(leader.httpUrl, counted);
   await writer.createLog("default", { keys: true });
   await client.stream("a").last();
   count = 0;
-  const reads = Array.from({ length: 50 }, () => [
+  const opened = Promise.withResolvers<void>();
+  gate = opened.promise;
+  const reads = Array.from({ length: 150 }, () => [
     client.stream("a").read(),
     client.stream("a").last(),
   ]);
-  await new Promise((resolve) => process.nextTick(resolve));
-  expect(count).toBe(64);
+  await new Promise((resolve) => setImmediate(resolve));
+  expect(count).toBe(256);
+  opened.resolve();
   await Promise.all(reads.flat());
   await client.close();
 });
