@@ -147,8 +147,16 @@ describe.each([
     return placesOf(lines.map((line) => JSON.parse(line) as Shown));
   };
   const paged = async (query: string): Promise<Place[]> => {
-    const answer = await fetch(`${urlOf()}/Data?${query}`);
-    return placesOf(((await answer.json()) as { messages: Shown[] }).messages);
+    const params = new URLSearchParams(query);
+    const answer = await fetch(`${urlOf()}/Data?${params}`);
+    const { messages, next } = (await answer.json()) as { messages: Shown[]; next: number | null };
+    const restCount = Number(params.get("limit") ?? count) - messages.length;
+    const isComplete = next === null || next >= Number(params.get("to") ?? count);
+    if (isComplete || restCount <= 0) return placesOf(messages);
+    // A page may end early on a busy machine.
+    params.set("from", String(next));
+    params.set("limit", String(restCount));
+    return [...placesOf(messages), ...(await paged(params.toString()))];
   };
 
   test.each([
