@@ -73,7 +73,7 @@ const rareCases = {
   "a loop skips records after another's first commit": runOf("slow", 708813820),
   "a move to a trimmed offset meets a first commit": runOf("slow", 708813460),
   "two loops read over HTTP at once": runOf("careless", 3028057273),
-  "a job is blocked in the step that releases its key": runOf("strict", 1838707165),
+  "one entry blocks a job and releases its key": runOf("strict", 1286536596),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

@@ -38,11 +38,16 @@ async function countOf(records: AsyncIterable<unknown>): Promise<number> {
   return count;
 }
 
+/** Counts the lines that end with a brace, so not an event stream's ids and keep-alive lines. */
 async function linesIn(chunks: AsyncIterable<Uint8Array>): Promise<number> {
+  const brace = "}".charCodeAt(0);
   let count = 0;
+  let last: number | undefined;
   for await (const { buffer, byteOffset, length } of chunks) {
     const bytes = Buffer.from(buffer, byteOffset, length);
-    for (let at = bytes.indexOf(10); at >= 0; at = bytes.indexOf(10, at + 1)) count += 1;
+    for (let at = bytes.indexOf(10); at >= 0; at = bytes.indexOf(10, at + 1))
+      if ((bytes[at - 1] ?? last) === brace) count += 1;
+    last = bytes.at(-1) ?? last;
   }
   return count;
 }
@@ -161,7 +166,7 @@ export const ways: readonly Way[] = [
   {
     name: "event stream",
     read: async ({ node }, count) =>
-      expectCount(await streamedLines(node.httpUrl, "text/event-stream"), 3 * count),
+      expectCount(await streamedLines(node.httpUrl, "text/event-stream"), count),
   },
   {
     name: "gateway, NDJSON",

@@ -162,9 +162,12 @@ export class JobHistory {
         );
       case "block": {
         const { after = Infinity } = event.parked ?? {};
-        const dead = queue.eventsOf(after).findLast(({ index }) => index <= event.index);
+        // The same entry may let that job die, or retry it.
+        const events = queue.eventsOf(after).filter(({ index }) => index <= event.index);
+        const earlier = events.findLastIndex(({ index }) => index < event.index);
+        const isDead = events.slice(Math.max(0, earlier)).some(isEnd);
         this.#scene.world.count("jobs-blocked");
-        return after < record.offset && queue.log.records[after]?.key === record.key && isEnd(dead);
+        return after < record.offset && queue.log.records[after]?.key === record.key && isDead;
       }
       case "fail":
         return !wasDead && this.#isFailure(change);
