@@ -21,6 +21,8 @@ import { RecordJobs } from "../queues/record-jobs.js";
 
 /** Characters of a value in a row, and in the card. A link leads to the whole record. */
 const lengthMax = { row: 300, card: 20_000 };
+/** Each coloured piece of JSON is an element, which costs far more than its text. */
+const colouredMax = 4000;
 const bytesMax = 4096;
 const headersMax = 200;
 
@@ -144,7 +146,12 @@ export function Whole({ record, path }: OfRecord & { readonly path: string }): V
         </p>
       )}
       {list.length > 0 && <h3>Headers</h3>}
-      {list.length > 0 && <Facts as="list" facts={list.slice(0, headersMax).map(headerFact)} />}
+      {list.length > 0 && (
+        <Facts
+          as="list"
+          facts={list.slice(0, headersMax).map((one) => headerFact(one, list.length))}
+        />
+      )}
       {form !== "null" && <Value record={record} path={path} />}
       <p class="note">
         {message.length > lengthMax.card || list.length > headersMax ? "This is only a part. " : ""}
@@ -156,21 +163,36 @@ export function Whole({ record, path }: OfRecord & { readonly path: string }): V
   );
 }
 
-function headerFact({ name, value, encoding }: Header): Fact {
+/** The headers share the room that one value has. */
+function headerFact({ name, value, encoding }: Header, headerCount: number): Fact {
+  const max = Math.max(lengthMax.row, Math.floor(lengthMax.card / headerCount));
   const shown = startOf(name, 1000);
   if (value === null) return [shown, <Chip>no value</Chip>];
-  if (encoding === "base64") return [shown, <Bytes base64={value} max={bytesMax} />];
-  return [shown, <code>{startOf(value, lengthMax.card)}</code>];
+  if (encoding === "base64") return [shown, <Bytes base64={value} max={Math.min(max, bytesMax)} />];
+  return [shown, <code>{startOf(value, max)}</code>];
+}
+
+/** The start of a JSON text, indented; undefined if the text isn't JSON. */
+function coloured(message: string): VNode | undefined {
+  const pieces = formatted(message, lengthMax.card);
+  if (pieces === undefined) return undefined;
+  const plain = pieces.slice(colouredMax).map(({ text }) => text);
+  return (
+    <>
+      {pieces.slice(0, colouredMax).map(({ kind, text }) => (
+        <span class={kind}>{visible(text)}</span>
+      ))}
+      {visible(plain.join(""))}
+    </>
+  );
 }
 
 /** The value as formatted JSON, as text or as bytes, whichever it can be. */
 function Value({ record, path }: OfRecord & { readonly path: string }): VNode {
   const { message, form } = record;
-  const pieces = useMemo(
-    () => (form === "bytes" ? undefined : formatted(message, lengthMax.card)),
-    [record],
-  );
-  const views = [...(pieces ? ["JSON"] : []), ...(form === "bytes" ? [] : ["Text"]), "Bytes"];
+  // Preact skips an element that it has seen, so a poll doesn't compare thousands of pieces.
+  const json = useMemo(() => (form === "bytes" ? undefined : coloured(message)), [message, form]);
+  const views = [...(json ? ["JSON"] : []), ...(form === "bytes" ? [] : ["Text"]), "Bytes"];
   const view = views.find((name) => name === address.value.query.as) ?? views[0];
   // The stored bytes may differ from the text, which has lost the spaces in JSON.
   const headers = { Accept: "application/octet-stream" };
@@ -194,8 +216,7 @@ function Value({ record, path }: OfRecord & { readonly path: string }): VNode {
       </nav>
       <LoadStatus of={bytes} what="the bytes" />
       <pre tabIndex={0} role="group" aria-label="Value" class={view === "Bytes" ? "dump" : ""}>
-        {view === "JSON" &&
-          pieces?.map(({ kind, text }) => <span class={kind}>{visible(text)}</span>)}
+        {view === "JSON" && json}
         {view === "Text" && visible(message, lengthMax.card)}
         {view === "Bytes" && bytes.value}
       </pre>

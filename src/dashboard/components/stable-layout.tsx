@@ -7,7 +7,7 @@
  * - A notice that comes and goes while the page is open is `Floating`.
  */
 import type { VNode } from "preact";
-import { useEffect, useId } from "preact/hooks";
+import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
 
 import type { Polled } from "../data/poll.js";
 import { Signal, useSignal } from "../data/signal.js";
@@ -17,9 +17,29 @@ export function isLoading({ value, problem, isPaused }: Polled<unknown>): boolea
   return value === undefined && problem === undefined && isPaused !== true;
 }
 
-/** Hides the rest of the page, for at most the style sheet's `--patience`. */
+/** How many `Pending` an element contains. */
+const pendingCounts = new WeakMap<Element, number>();
+
+/**
+ * Hides the rest of the page, for at most the style sheet's `--patience`. It marks the elements
+ * around it. With `:has()`, the browser would search the page again for each element that it adds.
+ */
 export function Pending(): VNode {
-  return <span class="pending" hidden />;
+  const own = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    const part = own.current?.closest("main > *");
+    const marked = part?.parentElement ? [part, part.parentElement] : [];
+    const add = (change: number): void => {
+      for (const element of marked) {
+        const count = (pendingCounts.get(element) ?? 0) + change;
+        pendingCounts.set(element, count);
+        element.toggleAttribute("data-waits", count > 0);
+      }
+    };
+    add(1);
+    return () => add(-1);
+  }, []);
+  return <span ref={own} class="pending" hidden />;
 }
 
 const notices = new Signal(new Map<string, VNode>());
