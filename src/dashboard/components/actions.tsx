@@ -130,13 +130,22 @@ export function Action(props: ActionProps): VNode {
 
 /** Goes to a view that has to be looked up first, or says why it can't. */
 export async function goToFound(find: (round: Round) => Promise<string>): Promise<void> {
+  const link = await withRound(find);
+  if (link !== undefined) go(link);
+}
+
+/** Does work that needs the node, or says why it can't. The work ends if the user leaves. */
+export async function withRound<Value>(
+  work: (round: Round) => Promise<Value>,
+): Promise<Value | undefined> {
   const left = new AbortController();
   const stop = address.listen(() => left.abort());
   try {
-    const link = await find(new Round(left.signal));
-    if (!left.signal.aborted) go(link);
+    const value = await work(new Round(left.signal));
+    return left.signal.aborted ? undefined : value;
   } catch (error) {
     if (!left.signal.aborted) result.set({ tone: "bad", text: problemOf(error).message });
+    return undefined;
   } finally {
     stop();
   }

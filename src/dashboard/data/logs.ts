@@ -6,13 +6,13 @@
  */
 import { webClock } from "../../client/core/web-system.js";
 import type { LogDescription } from "../../common/api/log-description.js";
-import { startOfLast } from "../../common/api/record-count.js";
+import { mayHaveHoles, startOfLast } from "../../common/api/record-count.js";
 import type { Offsets } from "../../common/api/record-count.js";
 import { erasesKey } from "../../common/api/cleaning/removal.js";
 import { pathOf } from "./address.js";
 import type { Parameters } from "./address.js";
 import type { RatedLog } from "./concerns.js";
-import type { Load, Round } from "./poll.js";
+import type { Load, PollInterval, Round } from "./poll.js";
 import { pageOf } from "./record-text.js";
 import type { RecordPage, ShownRecord } from "./record-text.js";
 import { Problem } from "./requests.js";
@@ -41,6 +41,14 @@ export function rated(listed: readonly LogDescription[], before?: RatedLogs): Ra
   });
   const total = rateOf(0, elapsedMs) === null ? null : sumOf(logs, ({ rate }) => rate ?? 0);
   return { logs, points: withPoint(before?.points, { atMs, values: [total] }) };
+}
+
+/** How often records that are on the screen are read again, so that erased ones leave it. */
+export const rereadMs = 3000;
+
+/** Records can only change in a log that has had an erasure or a compaction. */
+export function rereadIn(log: LogDescription): PollInterval {
+  return { everyMs: mayHaveHoles(log) ? rereadMs : Infinity };
 }
 
 /** The path of a log's records. This node answers from its own copy, even without a leader. */

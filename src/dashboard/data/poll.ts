@@ -110,7 +110,7 @@ export function usePoll<Value>(
       state.polled = polled;
       draw({});
     });
-  }, [state, interval.isPaused]);
+  }, [state, interval.isPaused, interval.everyMs]);
   return interval.isPaused === true ? { ...state.polled, isPaused: true } : state.polled;
 }
 

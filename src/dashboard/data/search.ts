@@ -14,6 +14,8 @@ import { sumOf } from "./samples.js";
 
 /** A search rests when it holds this much. */
 const heldMax = { records: 10_000, characters: 32 * 2 ** 20 };
+/** One request checks several matches if they are at most this many offsets apart. */
+const gapMax = 1000;
 
 /** What a search looks for. An empty text doesn't narrow it. The times are in RFC 3339. */
 export type Criteria = Readonly<Record<"contains" | "key" | "since" | "until", string>>;
@@ -30,7 +32,7 @@ export interface Match {
 type Read = (
   log: LogDescription,
   parameters: Readonly<Record<string, string | number>>,
-  signal: AbortSignal,
+  signal?: AbortSignal,
 ) => Promise<string>;
 
 /** The part of a log that is left. Its ends are offsets, once the node has answered. */
@@ -54,6 +56,8 @@ export class RecordSearch {
   /** By the time of their append. */
   matches: readonly Match[] = [];
   #characters = 0;
+  /** The `purgeCount` of each log when its matches were last checked. */
+  readonly #purgeCounts: Map<LogDescription, number | undefined>;
   readonly #rests: RemainingRange[];
   readonly #filters: Readonly<Record<string, string>>;
   readonly #read: Read;
@@ -67,6 +71,7 @@ export class RecordSearch {
     this.#rests = logs.map((log) => ({ log, from, to }));
     this.#filters = { contains, key, scan: "true" };
     this.#read = read;
+    this.#purgeCounts = new Map(logs.map((log) => [log, log.purgeCount]));
   }
 
   get isDone(): boolean {
@@ -94,20 +99,54 @@ export class RecordSearch {
   /** Searches until it is done, full or aborted. @throws what `read` throws. */
   async run(signal: AbortSignal, onProgress: () => void): Promise<void> {
     for (let [rest] = this.#rests; rest !== undefined && !this.isFull; [rest] = this.#rests) {
-      const text = await this.#page(rest, signal);
+      const text = await this.#page(rest, async (log, range) => this.#read(log, range, signal));
       if (signal.aborted) return;
       this.#take(rest, text);
       onProgress();
     }
   }
 
-  async #page({ log, from, to }: RemainingRange, signal: AbortSignal): Promise<string> {
+  /**
+   * Drops the matches that the node no longer has, in each log that may have had an erasure since.
+   * Only records with a key can be erased.
+   *
+   * @param describe Fetches a log's current description.
+   */
+  async dropErased(
+    describe: (log: LogDescription) => Promise<LogDescription>,
+    read: Read,
+  ): Promise<void> {
+    const keyed = this.matches.filter(
+      ({ record }) => (record.key ?? record.keyBytes) !== undefined,
+    );
+    for (const log of new Set(keyed.map((match) => match.log))) {
+      const { erasing, purgeCount } = await describe(log);
+      if (erasing === undefined && purgeCount === this.#purgeCounts.get(log)) continue;
+      const own = keyed.filter((match) => match.log === log);
+      const gone = new Map(own.map((match) => [match.record.offset, match]));
+      for (const { start, end } of stretchesOf([...gone.keys()])) {
+        for (let from = start; from < end;) {
+          const { records, next } = pageOf(await this.#page({ log, from, to: end }, read));
+          for (const { offset } of records) gone.delete(offset);
+          from = next ?? end;
+        }
+      }
+      const dropped = new Set(gone.values());
+      const kept = this.matches.filter((match) => !dropped.has(match));
+      this.matchCount -= this.matches.length - kept.length;
+      this.matches = kept;
+      this.#characters = sumOf(kept, ({ text }) => text.length);
+      this.#purgeCounts.set(log, purgeCount);
+    }
+  }
+
+  async #page({ log, from, to }: RemainingRange, read: Read): Promise<string> {
     try {
-      return await this.#read(log, { ...this.#filters, from, to }, signal);
+      return await read(log, { ...this.#filters, from, to });
     } catch (error) {
       // Retention has overtaken the search.
       if ((error as { code?: string }).code !== "offset-trimmed") throw error;
-      return this.#read(log, { ...this.#filters, from: "earliest", to }, signal);
+      return read(log, { ...this.#filters, from: "earliest", to });
     }
   }
 
@@ -135,6 +174,17 @@ export class RecordSearch {
       return `{${partition}${text.slice(1)}\n`;
     });
   }
+}
+
+/** Ranges that cover these offsets, without the long gaps between them. */
+function stretchesOf(offsets: readonly number[]): { start: number; end: number }[] {
+  const stretches: { start: number; end: number }[] = [];
+  for (const offset of offsets.toSorted((one, other) => one - other)) {
+    const last = stretches.at(-1);
+    if (last !== undefined && offset - last.end < gapMax) last.end = offset + 1;
+    else stretches.push({ start: offset, end: offset + 1 });
+  }
+  return stretches;
 }
 
 /** The records of one log keep their order, even if they have the same time. */

@@ -13,7 +13,7 @@ import { Table } from "../components/table.js";
 import type { Column } from "../components/table.js";
 import { address, go, linkTo, linkWith } from "../data/address.js";
 import { count, counted, offsetOf, zoneName } from "../data/format.js";
-import { newestRecords, pageFrom } from "../data/logs.js";
+import { newestRecords, pageFrom, rereadIn } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { RecordPage, ShownRecord } from "../data/record-text.js";
 import { visible } from "../data/record-text.js";
@@ -41,12 +41,13 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
   const view = `${from} ${key}`;
   const [pausedView, pause] = useState<string | undefined>(undefined);
   // A view that the user comes back to has no records yet, so it must not be paused.
-  useLayoutEffect(() => pause(undefined), [view]);
+  // An erasure ends a pause too, because the table may have its records.
+  useLayoutEffect(() => pause(undefined), [view, log.erasing, log.purgeCount]);
   const isPaused = pausedView === view;
   const polled = usePoll<RecordPage>(
     view,
     isFollowing ? newestRecords(log, key) : pageFrom(log, from, key),
-    isFollowing ? { everyMs: 500, everyMsMax: 3000, isPaused } : { everyMs: Infinity },
+    isFollowing ? { everyMs: 500, everyMsMax: 3000, isPaused } : rereadIn(log),
   );
   const { value: page, problem } = polled;
   const state = isPaused ? "Paused" : page && !problem ? "Live" : "Connecting";

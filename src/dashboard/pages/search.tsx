@@ -8,18 +8,24 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { webClock } from "../../client/core/web-system.js";
 import { partitionOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
+import { withRound } from "../components/actions.js";
 import { Card, fieldOf, LiveRegion, Time } from "../components/basics.js";
 import { Key, Preview, RecordCard } from "../components/record.js";
 import { paged, Table } from "../components/table.js";
 import type { Column } from "../components/table.js";
-import { address, go, linkTo, linkWith } from "../data/address.js";
+import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count, counted, fullTime, offsetOf, zoneName } from "../data/format.js";
-import { recordsPath } from "../data/logs.js";
+import { recordsPath, rereadMs } from "../data/logs.js";
+import { usePoll } from "../data/poll.js";
+import type { Round } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { problemOf, request } from "../data/requests.js";
 import type { Problem } from "../data/requests.js";
 import { RecordSearch } from "../data/search.js";
 import type { Criteria, Match } from "../data/search.js";
+
+/** In the pause between two checks for erased matches, a request counts as this many bytes. */
+const requestBytes = 6000;
 
 interface InLogs {
   /** One log, or all partitions of a topic. */
@@ -110,7 +116,7 @@ function useSearch({ logs, criteria }: InLogs & { readonly criteria: Criteria })
   const search = useMemo(
     () =>
       new RecordSearch(logs, criteria, async (log, parameters, signal) =>
-        (await request(recordsPath(log, parameters), { signal })).text(),
+        (await request(recordsPath(log, parameters), signal && { signal })).text(),
       ),
     [],
   );
@@ -144,6 +150,11 @@ function useSearch({ logs, criteria }: InLogs & { readonly criteria: Criteria })
 function Results(props: InLogs & { readonly criteria: Criteria }): VNode {
   const { logs } = props;
   const { search, isRunning, problem, toggle } = useSearch(props);
+  const erasures = logs.map(({ erasing, purgeCount }) => [erasing, purgeCount].join()).join();
+  usePoll(erasures, async (round) => dropErased(search, round), {
+    everyMs: logs.some(({ erasing }) => erasing !== undefined) ? rereadMs : Infinity,
+    everyMsMax: 60_000,
+  });
   const { record = "", partition = "" } = address.value.query;
   const chosen = offsetOf(record);
   const log = logs.find(({ name }) => partitionOf(name) === Number(partition)) ?? logs[0];
@@ -158,7 +169,12 @@ function Results(props: InLogs & { readonly criteria: Criteria }): VNode {
         </button>
       )}
       {rows.length > 0 && (
-        <button type="button" onClick={() => download(search, logs[0]?.name ?? "")}>
+        <button
+          type="button"
+          onClick={() =>
+            void withRound(async (round) => download(search, logs[0]?.name ?? "", round))
+          }
+        >
           Download {counted(search.matches.length, "record")}
         </button>
       )}
@@ -250,7 +266,18 @@ function columnsOf(isTopic: boolean): Column<Match>[] {
   ];
 }
 
-function download(search: RecordSearch, log: string): void {
+async function dropErased(search: RecordSearch, round: Round): Promise<void> {
+  await search.dropErased(
+    async ({ name }) => round.json(pathOf(["logs", name])),
+    async (log, parameters) => {
+      round.bytes += requestBytes;
+      return round.text(recordsPath(log, parameters));
+    },
+  );
+}
+
+async function download(search: RecordSearch, log: string, round: Round): Promise<void> {
+  await dropErased(search, round);
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob(search.lines(), { type: "application/x-ndjson" }));
   // Most file systems allow 255 bytes for a name.

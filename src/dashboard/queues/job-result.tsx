@@ -12,6 +12,7 @@ import { Card, fieldOf, LoadStatus } from "../components/basics.js";
 import { Whole } from "../components/record.js";
 import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count } from "../data/format.js";
+import { rereadMs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import { recordOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
@@ -43,7 +44,7 @@ function Stored({
 }): VNode {
   const path = pathOf(["logs", log, "data"], { offset });
   const read = usePoll(path, async (round) => recordOf(await round.text(path)), {
-    everyMs: 30_000,
+    everyMs: rereadMs,
   });
   const isGone =
     event &&

@@ -20,6 +20,7 @@ import { isLoading } from "../components/stable-layout.js";
 import { paged, Table } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
 import { count, duration, fullTime, known } from "../data/format.js";
+import { rereadMs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Load, Polled } from "../data/poll.js";
 import { recordOf, visible } from "../data/record-text.js";
@@ -76,7 +77,7 @@ function Job(props: {
   const recordPath = pathOf(["logs", log.name, "data"], { id: log.id, offset });
   // It's read again, because an open page must not keep showing what has been erased.
   const read = usePoll(recordPath, async (round) => recordOf(await round.text(recordPath)), {
-    everyMs: 30_000,
+    everyMs: rereadMs,
   });
   const [job, record] = [status.value, read.value];
   const history = useHistory(queue, offset, job);

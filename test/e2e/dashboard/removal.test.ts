@@ -1,4 +1,6 @@
 /** The dashboard in a real browser: compaction, erasure, and records around holes. */
+import { readFileSync } from "node:fs";
+
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 
 import { openBrowser, whyNoBrowser } from "../../support/browser.js";
@@ -114,4 +116,49 @@ test("a key is erased after the log's name has been typed", async () => {
 
   await stage.send("POST", "logs/users/erasures", { key: "bob" });
   await stage.shows("#records tbody", /^3\s.*bob\s+key erased\s+2\s.*key erased$/s);
+});
+
+async function makePeople(log: string): Promise<void> {
+  const [messages, each] = [
+    ["lives in Main Street", "lives at sea"],
+    [{ key: "ann" }, { key: "bob" }],
+  ];
+  await stage.send("PUT", `logs/${log}`, { keys: true });
+  await stage.send("POST", `logs/${log}/data`, { messages, each });
+  await stage.send("PUT", `logs/${log}/queues/letters`, {});
+}
+
+test.each([
+  ["card", "?from=0&record=0", "#record"],
+  ["paused", "", "#records"],
+  ["job", "/queues/letters/jobs/0", "#value"],
+  ["search", "?tab=search&contains=lives&record=0", "#matches"],
+])("an erased record leaves an open view: %s", async (log, view, place) => {
+  await makePeople(log);
+  await stage.open(`logs/${log}${view}`);
+  await stage.shows(place, /Main Street/);
+  if (log === "paused") await stage.press(stage.button("Pause"));
+  await stage.send("POST", `logs/${log}/erasures`, { key: "ann" });
+  await stage.shows("main", /^(?![^]*Main Street)/);
+  await stage.shows(place, /removed|at sea/);
+});
+
+test("a download leaves out a record that was erased before the page has noticed", async () => {
+  const { page } = stage;
+  await makePeople("export");
+  await stage.open("logs/export?tab=search&contains=lives");
+  await stage.shows("#progress", /^2 of 2/);
+  await page.evaluate(
+    "window.setTimeout = ((set) => (run, ms) => ms < 1000 && set(run, ms))(setTimeout)",
+  );
+  await stage.send("POST", "logs/export/erasures", { key: "ann" });
+  await until(
+    "the removal",
+    async () => (await stage.send("GET", "logs/export/data?offset=0")).isRemoved,
+  );
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    stage.press(page.getByRole("button", { name: /^Download/ })),
+  ]);
+  expect(readFileSync(await file.path(), "utf8")).toMatch(/^[^\n]*at sea[^\n]*\n$/);
 });

@@ -58,3 +58,29 @@ test("writes each match on one line, as the node sent it", async () => {
   await search.run(signal, () => undefined);
   expect(search.lines()).toEqual([`${record.replace("1.0,", "1.0, ")}\n`]);
 });
+
+test("drops erased matches, and reads only around them, and only after an erasure", async () => {
+  let offsets = [1, 2, 20_000];
+  const asked: unknown[] = [];
+  const read = async (_: unknown, range: Readonly<Record<string, string | number>>) => {
+    const [from, to] = [Number(range["from"]) || 0, Number(range["to"]) || log.endOffset];
+    asked.push([from, to]);
+    const messages = offsets
+      .filter((offset) => offset >= from && offset < to)
+      .map((offset) => ({ offset, key: "k", message: "a", timestamp }));
+    return JSON.stringify({ messages, from, next: to, to });
+  };
+  const search = new RecordSearch([log], criteria, read);
+  await search.run(signal, () => undefined);
+  asked.length = 0;
+  await search.dropErased(async () => log, read);
+  expect(asked).toEqual([]);
+  offsets = [2, 20_000];
+  await search.dropErased(async () => ({ ...log, erasing: 1 }), read);
+  expect(asked.flat()).toEqual([1, 3, 20_000, 20_001]);
+  expect([search.matchCount, search.lines().length]).toEqual([2, 2]);
+  // This erasure has begun and ended between two checks.
+  offsets = [2];
+  await search.dropErased(async () => ({ ...log, purgeCount: 1 }), read);
+  expect(search.matches.map(({ record }) => record.offset)).toEqual([2]);
+});
