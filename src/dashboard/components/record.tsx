@@ -12,7 +12,7 @@ import { address, linkWith } from "../data/address.js";
 import { count, counted, fullTime, size } from "../data/format.js";
 import { neighboursOf, recordsPath, rereadIn } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
-import { formatted, hexDump, hexOfBase64, recordOf, visible } from "../data/record-text.js";
+import { cut, formatted, hexDump, hexOfBase64, recordOf, visible } from "../data/record-text.js";
 import type { Header, ShownRecord } from "../data/record-text.js";
 import { followWithToken } from "../data/requests.js";
 import { Card, Chip, Facts, LoadStatus, Step, Time } from "./basics.js";
@@ -63,7 +63,7 @@ export function Preview({ record }: OfRecord): VNode {
   if (form === "null") return <Chip>no value</Chip>;
   if (form === "bytes") return <Bytes base64={message} max={16} />;
   if (message === "") return <span class="note">empty</span>;
-  const rest = message.length - lengthMax.row;
+  const rest = message.length - cut(message, lengthMax.row).length;
   return (
     <>
       <code class="preview">{visible(message, lengthMax.row)}</code>

@@ -2,8 +2,8 @@
  * Turns the records in an answer into text for the page.
  *
  * Anyone may have written a record, so it never becomes markup. Characters that are invisible, or
- * that change the direction of the following text, are shown as escapes. JSON stays as it was
- * posted, because JSON.parse would round its numbers.
+ * that change the direction of the following text, are shown as escapes, unless ordinary text needs
+ * them. JSON stays as it was posted, because JSON.parse would round its numbers.
  */
 import { parseJson } from "../../common/text/parse-json.js";
 
@@ -134,7 +134,7 @@ export function formatted(text: string, lengthMax = Infinity): Piece[] | undefin
   const all: string[] = [];
   for (const { 0: token, index } of text.matchAll(tokens)) {
     if (index >= lengthMax) break;
-    all.push(token.slice(0, lengthMax - index));
+    all.push(cut(token, lengthMax - index));
   }
   let depth = 0;
   return all.map((token, at): Piece => {
@@ -176,9 +176,57 @@ export function hexOfBase64(base64: string, bytesMax: number): string {
 /** Control characters except tab and line feed, zero-width and direction marks, lone surrogates. */
 const unseen = /(?![\t\n])[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/gu;
 
-/** The text, cut at the length, with escapes for invisible characters. */
+/** The scripts whose spelling needs joiners and non-joiners. */
+const joining = [
+  "Arab",
+  "Syrc",
+  "Deva",
+  "Beng",
+  "Guru",
+  "Gujr",
+  "Orya",
+  "Taml",
+  "Telu",
+  "Knda",
+  "Mlym",
+  "Sinh",
+]
+  .map((script) => `\\p{scx=${script}}`)
+  .join("");
+/** A letter or mark of such a script. Some marks, such as accents, also belong to Latin. */
+const letter = String.raw`(?=[\p{L}\p{M}])(?!\p{scx=Latn})[${joining}]`;
+
+/** Invisible characters where they are part of ordinary text. */
+const ordinary = [
+  String.raw`\r(?=\n)`,
+  String.raw`\u200d(?<=\p{ExtPict}[\ufe0f\p{EMod}]?.)(?=\p{ExtPict})`,
+  String.raw`[\u200c\u200d](?<=${letter}.)(?=${letter})`,
+  // The flags of England, Scotland and Wales. Other tags could hide a whole text.
+  String.raw`\u{1f3f4}\u{e0067}\u{e0062}[\u{e0061}-\u{e007a}]{3}\u{e007f}`,
+];
+const special = new RegExp(`(${ordinary.join("|")})|${unseen.source}`, "gu");
+
+const characters = new Intl.Segmenter();
+/** No emoji is longer. A letter can have any number of accents, so it may have to be cut. */
+const characterLengthMax = 32;
+
+/** The start of a text. It doesn't end inside what people see as one character. */
+export function cut(text: string, lengthMax: number): string {
+  if (text.length <= lengthMax) return text;
+  const { index = 0 } =
+    characters.segment(text.slice(0, lengthMax + 2)).containing(lengthMax) ?? {};
+  const isInPair = (text.codePointAt(lengthMax - 1) ?? 0) > 0xffff;
+  const end = lengthMax - index <= characterLengthMax ? index : lengthMax - Number(isInPair);
+  return text.slice(0, end);
+}
+
+/** The text, cut at the length, with escapes for the characters that could disguise it. */
 export function visible(text: string, lengthMax = Infinity): string {
-  return text.slice(0, lengthMax).replace(unseen, (found) => {
+  // A joiner at the cut has lost the letter that made it ordinary.
+  const start =
+    text.length > lengthMax ? cut(text, lengthMax).replace(/[\u200c\u200d]$/, "") : text;
+  return start.replace(special, (found, kept: string | undefined) => {
+    if (kept !== undefined) return kept === "\r" ? "" : kept;
     const digits = (found.codePointAt(0) ?? 0).toString(16).padStart(4, "0").toUpperCase();
     return digits.length > 4 ? `\\u{${digits}}` : `\\u${digits}`;
   });
