@@ -7,12 +7,12 @@ import { useState } from "preact/hooks";
 
 import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
 import { Action } from "../components/actions.js";
-import { Concerns, fieldOf, Lag, LoadStatus, Time } from "../components/basics.js";
+import { Chip, Concerns, fieldOf, Lag, LoadStatus, Time } from "../components/basics.js";
 import { PartitionNotice } from "../kafka/partition.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
-import { readerConcerns } from "../data/concerns.js";
+import { readerConcerns, stuckConsumers } from "../data/concerns.js";
 import type { RatedLog } from "../data/concerns.js";
 import { count, counted } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
@@ -69,11 +69,16 @@ export function CursorList(
   );
 }
 
-/** The cursors of all logs, beside Kafka's groups. They are the consumer groups of our clients. */
-export function AllCursors({ logs }: { readonly logs: readonly RatedLog[] }): VNode {
-  const cursors = usePoll("cursors", async (round) =>
+/** Polls the cursors of all logs. */
+export function useAllCursors(): Polled<CursorDescription[]> {
+  return usePoll("cursors", async (round) =>
     round.list<CursorDescription>(["cursors"], { withLagMs: "true" }),
   );
+}
+
+/** The cursors of all logs, beside Kafka's groups. They are the consumer groups of our clients. */
+export function AllCursors({ logs }: { readonly logs: readonly RatedLog[] }): VNode {
+  const cursors = useAllCursors();
   const rates = new Map(logs.map(({ name, rate }) => [name, rate]));
   const columns: Column<CursorDescription>[] = [
     {
@@ -113,14 +118,16 @@ function holdersOf({ holder, consumers = [] }: CursorDescription): string {
   return holder ?? consumers.map((one) => one.holder).join(" ");
 }
 
-function Holders({ holder, consumers }: CursorDescription): VNode {
+function Holders(cursor: CursorDescription): VNode {
+  const { holder, consumers } = cursor;
   if (consumers === undefined) return <>{visible(holder ?? "–")}</>;
+  const stuck = stuckConsumers(cursor);
   return (
-    <details open={consumers.length <= openConsumersMax}>
+    <details open={consumers.length <= openConsumersMax || stuck.length > 0}>
       <summary>{counted(consumers.length, "consumer")}</summary>
       {consumers.map((one) => (
         <div>
-          {visible(one.holder)}{" "}
+          {visible(one.holder)} {stuck.includes(one) && <Chip tone="warn">stuck</Chip>}
           <span class="sub">
             {counted(one.shardCount, "shard")}, lag {count(one.lag)}
           </span>

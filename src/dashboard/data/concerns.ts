@@ -4,7 +4,11 @@
  */
 import { cursorConcernOf, lostCountOf, queuesByConcern } from "../../common/api/concerns.js";
 import { topicOf } from "../../common/api/log-description.js";
-import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
+import type {
+  CursorConsumer,
+  CursorDescription,
+  LogDescription,
+} from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues/queues.js";
 import { mayHaveHoles } from "../../common/api/record-count.js";
 import { queuesOnFirstPartition } from "../../common/api/kafka/topics.js";
@@ -12,6 +16,13 @@ import type { GroupSummary } from "../../common/api/kafka/topics.js";
 import type { Tone } from "./cluster-health.js";
 import { counted, duration } from "./format.js";
 import { sumOf } from "./samples.js";
+
+/** A reader needs attention if a record has waited this long for it, however few others wait. */
+const lagWarnedMs = 60_000;
+/** A consumer of a group needs it sooner, if the other consumers have got further. */
+const stuckWarnedMs = 10_000;
+
+type Reader = Pick<CursorDescription, "lag" | "lagMs" | "deleted" | "consumers">;
 
 /** Something that needs attention. */
 export interface Concern {
@@ -61,13 +72,20 @@ export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
 }
 
 /** What needs attention in a reader of a log that gets this many records per second. */
-export function readerConcerns(
-  reader: Pick<CursorDescription, "lag" | "deleted">,
-  rate: number | null,
-): Concern[] {
+export function readerConcerns(reader: Reader, rate: number | null): Concern[] {
   const concern = cursorConcernOf(reader, rate ?? 0);
   if (concern === "deleted") return [{ tone: "bad", text: "Unread records deleted" }];
-  return concern === "behind" ? [{ tone: "warn", text: "Consumer behind" }] : [];
+  return concern === "behind" || isLate(reader) ? [{ tone: "warn", text: "Consumer behind" }] : [];
+}
+
+function isLate(reader: Reader): boolean {
+  return (reader.lagMs ?? 0) >= lagWarnedMs || stuckConsumers(reader).length > 0;
+}
+
+/** The consumers that hold a group back. The group's oldest unread record is theirs. */
+export function stuckConsumers({ lag, lagMs = 0, consumers = [] }: Reader): CursorConsumer[] {
+  const last = consumers.filter((one) => one.lag >= lag);
+  return lagMs >= (last.length < consumers.length ? stuckWarnedMs : lagWarnedMs) ? last : [];
 }
 
 /** Higher for what is more serious; 0 if nothing needs attention. */
@@ -83,8 +101,26 @@ export function topicRates(logs: readonly RatedLog[]): ReadonlyMap<string, numbe
   );
 }
 
+/** Adds the age of its oldest unread record to each of Kafka's groups. Their cursors have it. */
+export function withLagMs<Group extends GroupSummary>(
+  groups: readonly Group[],
+  cursors: readonly CursorDescription[] = [],
+): (Group & Reader)[] {
+  const late = grouped(
+    cursors.filter((one) => one.group !== undefined && one.lagMs !== undefined),
+    ({ group = "" }) => group,
+  );
+  return groups.map((group) => {
+    const ages = late.get(group.name)?.map(({ lagMs = 0 }) => lagMs);
+    return ages === undefined ? group : { ...group, lagMs: Math.max(...ages) };
+  });
+}
+
 /** What needs attention in a group, once for all its partitions. */
-export function groupConcerns(group: GroupSummary, rates: ReadonlyMap<string, number>): Concern[] {
+export function groupConcerns(
+  group: GroupSummary & Reader,
+  rates: ReadonlyMap<string, number>,
+): Concern[] {
   return readerConcerns(
     group,
     sumOf(group.topics, ({ topic }) => rates.get(topic) ?? 0),
@@ -131,9 +167,15 @@ function slowestOf(cursors: readonly CursorDescription[]): CursorDescription | u
   const readers = Array.from(grouped(cursors, ({ name }) => name).values(), (alike) => ({
     ...alike[0],
     lag: sumOf(alike, ({ lag }) => lag),
+    lagMs: Math.max(...alike.map(({ lagMs = 0 }) => lagMs)),
     deleted: sumOf(alike, ({ deleted = 0 }) => deleted),
   }));
-  return readers.sort((one, other) => other.deleted - one.deleted || other.lag - one.lag)[0];
+  return readers.sort(
+    (one, other) =>
+      other.deleted - one.deleted ||
+      Number(isLate(other)) - Number(isLate(one)) ||
+      other.lag - one.lag,
+  )[0];
 }
 
 function grouped<Item>(

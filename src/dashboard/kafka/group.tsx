@@ -26,8 +26,9 @@ import {
 } from "../components/basics.js";
 import { List, Table } from "../components/table.js";
 import type { Column } from "../components/table.js";
+import { useAllCursors } from "../cursors/cursors.js";
 import { address, linkTo } from "../data/address.js";
-import { groupConcerns, topicRates } from "../data/concerns.js";
+import { groupConcerns, topicRates, withLagMs } from "../data/concerns.js";
 import type { RatedLog } from "../data/concerns.js";
 import { count, counted, known, zoneName } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
@@ -49,7 +50,8 @@ export function GroupPage(props: {
   const path = groupPath(props.name);
   const polled = usePoll(path, async (round) => round.json<GroupDescription>(path));
   const isGone = polled.problem?.code === "unknown-cursor";
-  const group = isGone ? undefined : polled.value;
+  const cursors = useAllCursors();
+  const [group] = withLagMs(isGone || !polled.value ? [] : [polled.value], cursors.value);
   return (
     <>
       <Heading

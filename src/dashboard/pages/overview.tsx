@@ -84,9 +84,13 @@ export function Overview({
   readonly status: ClusterStatus | undefined;
 }): VNode {
   // The cursors wait for the logs, so that they don't delay the first rows.
-  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>(["cursors"]), {
-    isPaused: logs.value === undefined,
-  });
+  const cursors = usePoll(
+    "cursors",
+    async (round) => round.list<CursorDescription>(["cursors"], { withLagMs: "true" }),
+    {
+      isPaused: logs.value === undefined,
+    },
+  );
   const queues = useQueues();
   const rows = useMemo(
     () => logs.value && logRows(logs.value.logs, cursors.value, queues.value),

@@ -21,7 +21,7 @@ import { usePoll } from "../data/poll.js";
 import type { Round } from "../data/poll.js";
 import { pageOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
-import { requestChange } from "../data/requests.js";
+import { Problem, requestChange } from "../data/requests.js";
 
 const pageJobs = 25;
 
@@ -301,14 +301,24 @@ export function Buttons(props: JobsProps & { readonly offset?: number }): VNode 
     const answer = await requestChange(pathOf(segments, selection), {
       method,
     });
-    return counted((parseJson(await answer.text()) as { count: number }).count, "job");
+    const changed = (parseJson(await answer.text()) as { count: number }).count;
+    if (changed > 0) return counted(changed, "job");
+    const none = isAll
+      ? `There are no ${selected(lists[props.list])}`
+      : `Job ${offset} isn't ${state}`;
+    throw new Problem({ code: "page", detail: `${none} any more.`, outcome: "not_applied" });
   };
   const total = `The queue has ${counted(queue[state] ?? 0, `${state} job`)}.`;
   const others = error ? "The other dead jobs" : (key || keyPrefix) && "Jobs with other keys";
   const covered = part?.others ?? (others ? `${others} stay as they are.` : total);
   const all = error ? "all matches" : "all";
   const there = isAll ? `${covered} ` : "";
-  const runs = <p>{there}Workers get them as soon as they are free.</p>;
+  const when = queue.paused ? "when the paused queue is resumed" : "now";
+  const runs = (
+    <p>
+      {there}Workers get them {queue.paused ? when : "as soon as they are free"}.
+    </p>
+  );
   const stops = state === "active" && "The worker is told to stop, but may have done the work. ";
   const drops = (
     <p>
@@ -321,7 +331,7 @@ export function Buttons(props: JobsProps & { readonly offset?: number }): VNode 
     <>
       {run && route && (
         <Action
-          change={async () => `${await send("POST", [...path, route])} will run now.`}
+          change={async () => `${await send("POST", [...path, route])} will run ${when}.`}
           refusal={refusal}
           label={`${run} ${which}`}
           {...(isAll && { question: { title: `${run} ${which}?`, body: runs, verb: run } })}

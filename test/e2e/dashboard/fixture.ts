@@ -205,7 +205,7 @@ export class DashboardFixture {
     await this.press(this.button("Pause"));
     await expectQueue(/paused/, { paused: true });
     await this.press(this.button("Retry job 0"));
-    await expectQueue(/^1 job will run/, { dead: 3, waiting: 1 });
+    await expectQueue(/^1 job will run when the paused queue is resumed/, { dead: 3, waiting: 1 });
     await this.agree("Drop job 1");
     await expectQueue(/^Dropped 1 job\./, { dead: 2, waiting: 1 });
     await this.agree("Retry all dead jobs");

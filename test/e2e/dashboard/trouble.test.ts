@@ -1,0 +1,73 @@
+/** The dashboard in a real browser: trouble looks like trouble. */
+import { afterAll, beforeAll, beforeEach, onTestFinished, test } from "vitest";
+
+import { openBrowser, whyNoBrowser } from "../../support/browser.js";
+import { TestCluster } from "../../support/cluster/harness.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { skipWithout } from "../../support/needs.js";
+import { DashboardFixture } from "./fixture.js";
+
+let cluster: TestCluster;
+let stage: DashboardFixture;
+showLogsOnFailure(() => cluster);
+
+beforeAll(async () => {
+  if (whyNoBrowser !== undefined) return;
+  cluster = new TestCluster();
+  const node = await cluster.prepare([]);
+  node.start();
+  stage = new DashboardFixture(await openBrowser(), node.httpUrl);
+});
+
+beforeEach((context) => skipWithout(context, "browser", whyNoBrowser));
+
+afterAll(async () => {
+  await stage?.browser.close();
+  await cluster?.close();
+});
+
+/** Changes the items of a list in the node's answers, for what takes long to cause. */
+async function rewrite(path: RegExp, field: string, change: object): Promise<void> {
+  await stage.page.route(path, async (route) => {
+    const response = await route.fetch();
+    const body = (await response.json()) as Record<string, object[]>;
+    const items = body[field]?.map((item) => ({ ...item, ...change }));
+    await route.fulfill({ response, json: { ...body, [field]: items } });
+  });
+  onTestFinished(async () => stage.page.unrouteAll({ behavior: "ignoreErrors" }));
+}
+
+test("the consumer that holds its group back is marked, and so is its log", async () => {
+  await stage.makeLog("trips", ["a", "b"]);
+  await stage.send("PUT", "logs/trips/cursors/mileage", { offset: 0 });
+  const consumers = [
+    { holder: "lively", shardCount: 128, lag: 0 },
+    { holder: "frozen", shardCount: 128, lag: 2 },
+  ];
+  await rewrite(/cursors\?withLagMs=true/, "cursors", { consumers, lagMs: 20_000 });
+  await stage.open("logs/trips?tab=cursors");
+  await stage.shows("tbody", /Consumer behind[^]*lively\s+128 shards[^]*frozen\s+stuck/);
+  await stage.expectFit(320);
+  await stage.visit("");
+  await stage.shows("tbody", /^trips\s+Consumer behind/);
+});
+
+test("the progress of a member that hasn't answered the leader is unknown", async () => {
+  await rewrite(/\/cluster$/, "members", { alive: false, matchIndex: 0, lag: 5000 });
+  await stage.open("cluster");
+  await stage.shows("#members tbody", /unreachable[^]*unknown\s+unknown/);
+});
+
+test("a change that finds no job isn't a success", async () => {
+  const queue = "logs/mails/queues/senders";
+  await stage.makeQueue("mails");
+  await stage.open(queue);
+  await stage.press(stage.button("Drop job 0"));
+  await stage.send("POST", `${queue}/dead/retry?offsets=0`);
+  await stage.page.locator("dialog [type=submit]").press("Enter");
+  await stage.shows("#result .bad", /^Job 0 isn't dead any more\. Nothing was changed\./);
+  await stage.press(stage.button("Pause"));
+  await stage.button("Resume").waitFor();
+  await stage.press(stage.button("Retry job 1"));
+  await stage.shows("#result", /^1 job will run when the paused queue is resumed\./);
+});
