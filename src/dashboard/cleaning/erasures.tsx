@@ -12,7 +12,7 @@ import { removalDefaults } from "../../common/api/cleaning/removal.js";
 import type { Erasure, ErasuresPage } from "../../common/api/cleaning/removal.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { Action } from "../components/actions.js";
-import { Card, Chip, LoadStatus, Time } from "../components/basics.js";
+import { Card, Chip, LoadStatus, SettingsLink, Time } from "../components/basics.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
 import { pathOf } from "../data/address.js";
@@ -115,12 +115,13 @@ function Erase({ log, partitions, refusal }: OfTopic): VNode {
       </p>
     </>
   );
-  const lacking = keys ? undefined : "Turn on the index by key in the settings first.";
+  const lacking = keys ? undefined : 'Turn on "Index by key" first.';
   return (
     <Card id="erase" title="Erase a key">
       <div class="card-body">
         <p class="note">
-          An erasure permanently removes all records that a key has so far. {lacking}
+          An erasure permanently removes all records that a key has so far. {lacking}{" "}
+          <SettingsLink log={keys ? undefined : name} />
         </p>
         <div class="row">
           <input

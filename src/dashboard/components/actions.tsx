@@ -12,6 +12,7 @@ import { refresh, Round, usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { problemOf } from "../data/requests.js";
 import { Signal, useSignal } from "../data/signal.js";
+import { SettingsLink } from "./basics.js";
 import type { Parent } from "./basics.js";
 import { Pending } from "./stable-layout.js";
 
@@ -41,6 +42,7 @@ type OpenDialog = Form | (Question & { readonly change: Change });
 interface Result {
   readonly tone: "good" | "bad";
   readonly text: string;
+  readonly settingsOf?: string | undefined;
 }
 
 const asked = new Signal<OpenDialog | undefined>(undefined);
@@ -144,7 +146,8 @@ export async function withRound<Value>(
     const value = await work(new Round(left.signal));
     return left.signal.aborted ? undefined : value;
   } catch (error) {
-    if (!left.signal.aborted) result.set({ tone: "bad", text: problemOf(error).message });
+    const { message, settingsOf } = problemOf(error);
+    if (!left.signal.aborted) result.set({ tone: "bad", text: message, settingsOf });
     return undefined;
   } finally {
     stop();
@@ -155,8 +158,8 @@ async function make(change: Change): Promise<Result> {
   try {
     return { tone: "good", text: await change() };
   } catch (error) {
-    const { message, outcome } = problemOf(error);
-    return { tone: "bad", text: `${message} ${outcomes[outcome ?? ""] ?? ""}` };
+    const { message, outcome, settingsOf } = problemOf(error);
+    return { tone: "bad", text: `${message} ${outcomes[outcome ?? ""] ?? ""}`, settingsOf };
   } finally {
     refresh();
   }
@@ -172,7 +175,9 @@ export function Dialogs(): VNode {
       <div id="result" role="status">
         {said && (
           <p class={`notice ${said.tone}`}>
-            <span>{visible(said.text, 500)}</span>
+            <span>
+              {visible(said.text, 500)} <SettingsLink log={said.settingsOf} />
+            </span>
             <button type="button" onClick={() => result.set(undefined)}>
               Dismiss
             </button>
@@ -220,7 +225,7 @@ function Dialog({ shown }: { readonly shown: OpenDialog }): VNode {
         {name !== undefined && <Confirmation name={name} onType={type} />}
         {typeof state === "object" && (
           <p class="notice bad" role="alert">
-            {visible(state.text, 500)}
+            {visible(state.text, 500)} <SettingsLink log={state.settingsOf} />
           </p>
         )}
         <div class="row end">

@@ -178,10 +178,16 @@ export function LoadStatus(props: {
       <strong>
         Can't {value === undefined ? "show" : "update"} {props.what}.
       </strong>{" "}
-      {visible(problem.message, 500)}
+      {visible(problem.message, 500)} <SettingsLink log={problem.settingsOf} />
     </p>
   );
   return value === undefined ? notice : <Floating>{notice}</Floating>;
+}
+
+/** Leads to the settings of a log, for a message that asks to change one. */
+export function SettingsLink({ log }: { readonly log: string | undefined }): VNode | null {
+  if (log === undefined) return null;
+  return <a href={linkTo(["logs", log], { tab: "settings" })}>Go to the settings</a>;
 }
 
 /** A time in the user's time zone. */

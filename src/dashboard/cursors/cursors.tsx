@@ -1,9 +1,9 @@
 /**
- * The cursors of a log, with their lag and holder, and the dialog that confirms a reset.
- * A reset names the ids of the log and the cursor, so it never moves a newer one with that name.
+ * The cursors of a log, with their lag and holder, and the dialogs that reset and delete one.
+ * A change names the ids of the log and the cursor, so it never hits a newer one with that name.
  */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 
 import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
 import { Action } from "../components/actions.js";
@@ -14,11 +14,11 @@ import type { Column } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
 import { readerConcerns, stuckConsumers } from "../data/concerns.js";
 import type { RatedLog } from "../data/concerns.js";
-import { count, counted } from "../data/format.js";
+import { count, counted, zoneName } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { requestChange } from "../data/requests.js";
+import { pageOf, visible } from "../data/record-text.js";
+import { request, requestChange, unsent } from "../data/requests.js";
 
 const openConsumersMax = 5;
 
@@ -49,8 +49,17 @@ export function CursorList(
     },
     { title: "Lag", kind: "number", cell: (one) => <Lag {...one} />, rank: ({ lag }) => lag },
     { title: "Holder", cell: (one) => <Holders {...one} /> },
-    { title: "Last moved", kind: "tight", cell: ({ movedAt }) => <Time at={movedAt} /> },
-    { title: "Actions", kind: "actions", cell: (cursor) => <Reset {...props} cursor={cursor} /> },
+    { title: "Last moved", kind: "long", cell: ({ movedAt }) => <Time at={movedAt} /> },
+    {
+      title: "Actions",
+      kind: "actions",
+      cell: (cursor) => (
+        <>
+          <Reset {...props} cursor={cursor} />
+          <Delete {...props} cursor={cursor} />
+        </>
+      ),
+    },
   ];
   return (
     <>
@@ -76,49 +85,13 @@ export function useAllCursors(): Polled<CursorDescription[]> {
   );
 }
 
-/** The cursors of all logs, beside Kafka's groups. They are the consumer groups of our clients. */
-export function AllCursors({ logs }: { readonly logs: readonly RatedLog[] }): VNode {
-  const cursors = useAllCursors();
-  const rates = new Map(logs.map(({ name, rate }) => [name, rate]));
-  const columns: Column<CursorDescription>[] = [
-    {
-      title: "Name",
-      cell: ({ log, name }) => (
-        <a href={linkTo(["logs", log], { tab: "cursors" })}>{visible(name)}</a>
-      ),
-      rank: ({ name }) => name,
-    },
-    { title: "Log", cell: ({ log }) => log, rank: ({ log }) => log },
-    {
-      title: "Status",
-      kind: "wide",
-      cell: (one) => <Concerns of={readerConcerns(one, rates.get(one.log) ?? null)} />,
-    },
-    { title: "Lag", kind: "number", cell: (one) => <Lag {...one} />, rank: ({ lag }) => lag },
-    { title: "Holder", cell: (one) => <Holders {...one} /> },
-  ];
-  return (
-    <>
-      <LoadStatus of={cursors} what="the cursors" />
-      <List
-        title="Cursors"
-        columns={columns}
-        rows={cursors.value?.filter(({ group, consumers }) => consumers ?? group === undefined)}
-        hasFailed={cursors.problem !== undefined}
-        idOf={({ id }) => id}
-        textOf={(one) => `${one.name} ${one.log} ${holdersOf(one)}`}
-        order="Lag"
-        empty="There are no cursors. With shared: true, a cursor's consumers form a group."
-      />
-    </>
-  );
-}
-
-function holdersOf({ holder, consumers = [] }: CursorDescription): string {
+/** The names of a cursor's consumers, for a filter. */
+export function holdersOf({ holder, consumers = [] }: CursorDescription): string {
   return holder ?? consumers.map((one) => one.holder).join(" ");
 }
 
-function Holders(cursor: CursorDescription): VNode {
+/** Who reads with a cursor. */
+export function Holders(cursor: CursorDescription): VNode {
   const { holder, consumers } = cursor;
   if (consumers === undefined) return <>{visible(holder ?? "–")}</>;
   const stuck = stuckConsumers(cursor);
@@ -149,7 +122,8 @@ function Name({ name, group }: CursorDescription): VNode {
 function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescription }): VNode {
   const name = visible(cursor.group ?? cursor.name);
   const submit = async (form: HTMLFormElement): Promise<string> => {
-    const offset = Number(fieldOf(form, "offset"));
+    const time = fieldOf(form, "time");
+    const offset = time === "" ? Number(fieldOf(form, "offset")) : await offsetAt(log, time);
     // Offset 0 stands for the oldest record, even after retention has deleted more.
     const to = offset <= log.startOffset && cursor.group === undefined ? 0 : offset;
     const body = JSON.stringify({ offset: to, reset: true, id: cursor.id, logId: log.id });
@@ -172,6 +146,49 @@ function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescri
   );
 }
 
+/** The offset of the first record at or after a local time, or else the log's end. */
+async function offsetAt({ name, id }: LogDescription, time: string): Promise<number> {
+  const from = `timestamp:${new Date(Math.max(0, Date.parse(time))).toISOString()}`;
+  const answer = await request(pathOf(["logs", name, "data"], { id, from, limit: 1 })).catch(
+    unsent,
+  );
+  const { records, next } = pageOf(await answer.text());
+  return records[0]?.offset ?? Number(next);
+}
+
+function Delete({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescription }): VNode {
+  const name = visible(cursor.group ?? cursor.name);
+  const change = async (): Promise<string> => {
+    const path = pathOf(["logs", log.name, "cursors", cursor.name], {
+      id: cursor.id,
+      logId: log.id,
+    });
+    await requestChange(path, { method: "DELETE" });
+    return `Deleted the cursor ${name}.`;
+  };
+  const isUsed = (cursor.holder ?? cursor.consumers) !== undefined;
+  const body = (
+    <>
+      <p>
+        The records stay, but the cursor's place is lost. A consumer that uses its name again starts
+        like a new one.
+      </p>
+      <PartitionNotice log={log}>The other partitions stay as they are.</PartitionNotice>
+    </>
+  );
+  return (
+    <Action
+      change={change}
+      refusal={refusal ?? (isUsed ? "This cursor is in use. Stop its consumers first." : undefined)}
+      label={`Delete ${name}`}
+      question={{ title: `Delete the cursor ${name}?`, body, verb: "Delete" }}
+      isDangerous
+    >
+      Delete
+    </Action>
+  );
+}
+
 function Target(props: {
   readonly log: LogDescription;
   readonly cursor: CursorDescription;
@@ -180,6 +197,13 @@ function Target(props: {
   const { offset, lag, deleted = 0 } = props.cursor;
   const endOffset = Math.max(props.log.endOffset, offset + deleted + lag);
   const [typed, type] = useState(String(offset));
+  const [time, setTime] = useState("");
+  const timeField = useRef<HTMLInputElement>(null);
+  const choose = (place: number): void => {
+    type(String(place));
+    setTime("");
+    if (timeField.current) timeField.current.value = "";
+  };
   return (
     <>
       <p>
@@ -198,6 +222,7 @@ function Target(props: {
           name="offset"
           type="number"
           required
+          disabled={time !== ""}
           min={startOffset}
           max={endOffset}
           value={typed}
@@ -205,13 +230,24 @@ function Target(props: {
         />
       </label>
       <div class="row">
-        <button type="button" onClick={() => type(String(startOffset))}>
+        <button type="button" onClick={() => choose(startOffset)}>
           Start: {count(startOffset)}
         </button>
-        <button type="button" onClick={() => type(String(endOffset))}>
+        <button type="button" onClick={() => choose(endOffset)}>
           End: {count(endOffset)}
         </button>
       </div>
+      <label>
+        Or the first record at or after a time ({zoneName})
+        <input
+          name="time"
+          type="datetime-local"
+          step={1}
+          max="9999-12-31T23:59"
+          ref={timeField}
+          onInput={(event) => setTime(event.currentTarget.value)}
+        />
+      </label>
     </>
   );
 }

@@ -37,9 +37,14 @@ export class Problem extends Error {
   /** One of docs/reference/errors.md, or `no-answer`. */
   readonly code: string;
   readonly outcome: string | null;
+  /** The log whose settings have to be changed, if that is the remedy. */
+  readonly settingsOf: string | undefined;
 
-  constructor(sent: { detail?: string; code?: string; outcome?: string | null } = {}) {
+  constructor(
+    sent: { detail?: string; code?: string; outcome?: string | null; log?: string } = {},
+  ) {
     super(sent.detail ?? "The node didn't answer.");
+    this.settingsOf = sent.code === "keys-not-kept" ? sent.log : undefined;
     this.code = sent.code ?? "no-answer";
     this.outcome = sent.outcome === undefined ? "unknown" : sent.outcome;
   }
@@ -105,13 +110,21 @@ async function send(path: string, sending: Sending): Promise<{ status: number; b
     // A late answer may refuse an old token, not the one that was typed since.
     if (token === access.value.token) note(response, token);
     if (response.ok) return { status: response.status, body: await response.blob() };
-    throw new Problem((await response.json()) as object);
+    throw sentProblem((await response.json()) as object, path);
   } catch (error) {
     throw error instanceof Problem ? error : new Problem();
   } finally {
     timer.cancel();
     init.signal?.removeEventListener("abort", abort);
   }
+}
+
+/** The node names a setting as programs do. The page has its own name for it. */
+function sentProblem(sent: { code?: string; log?: string }, path: string): Problem {
+  const { code, log = decodeURIComponent(/^logs\/([^/?]+)/.exec(path)?.[1] ?? "default") } = sent;
+  if (code !== "keys-not-kept") return new Problem(sent);
+  const detail = `The log ${log} keeps no index by key. Turn on "Index by key" first.`;
+  return new Problem({ ...sent, detail, log });
 }
 
 /** Sends a change with a ticket, so that it can't undo a later one if it's held up on its way. */

@@ -1,18 +1,26 @@
 /**
- * The list of Kafka's groups: of all topics as a page, and of one topic as a part of its page.
- * Only the leader knows their members.
+ * The list of Kafka's groups: of all topics as a page, together with the cursors of all logs, and
+ * of one topic as a part of its page. Only the leader knows the members of groups.
  */
 import type { VNode } from "preact";
 
 import type { GroupSummary } from "../../common/api/kafka/topics.js";
+import type { CursorDescription } from "../../common/api/log-description.js";
 import { Chip, Concerns, Heading, Lag, LoadStatus } from "../components/basics.js";
+import { isLoading } from "../components/stable-layout.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
-import { AllCursors } from "../cursors/cursors.js";
+import { Holders, holdersOf, useAllCursors } from "../cursors/cursors.js";
 import { linkTo } from "../data/address.js";
-import { groupConcerns, severityOf, topicRates } from "../data/concerns.js";
-import type { RatedLog } from "../data/concerns.js";
-import { count } from "../data/format.js";
+import {
+  groupConcerns,
+  readerConcerns,
+  severityOf,
+  topicRates,
+  withLagMs,
+} from "../data/concerns.js";
+import type { Concern, RatedLog } from "../data/concerns.js";
+import { count, counted } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
@@ -35,53 +43,111 @@ export function GroupsPage({ logs }: { readonly logs: readonly RatedLog[] }): VN
   return (
     <>
       <Heading title="Consumer groups" />
-      <GroupList groups={useGroups()} logs={logs} />
-      <AllCursors logs={logs} />
+      <GroupList groups={useGroups()} logs={logs} hasCursors />
     </>
   );
 }
+
+/** A group of Kafka's, or a cursor. */
+interface Row extends Pick<CursorDescription, "name" | "lag" | "lagMs" | "deleted"> {
+  readonly id: string;
+  readonly kind: string;
+  readonly link: string;
+  readonly concerns: readonly Concern[];
+  readonly consumers: VNode;
+  readonly reads: VNode;
+  /** What the filter finds, besides the name. */
+  readonly words: string;
+}
+
+function groupRow(group: GroupSummary, rates: ReadonlyMap<string, number>): Row {
+  const { name, state, memberCount, topics } = group;
+  return {
+    ...group,
+    id: `group ${name}`,
+    kind: "Kafka group",
+    link: linkTo(["groups", name]),
+    concerns: groupConcerns(group, rates),
+    consumers: (
+      <>
+        <GroupState state={state} /> <span class="sub">{counted(memberCount, "member")}</span>
+      </>
+    ),
+    reads: <Topics topics={topics} />,
+    words: topics.map(({ topic }) => topic).join(" "),
+  };
+}
+
+function cursorRow(cursor: CursorDescription, rate: number | null): Row {
+  const { log } = cursor;
+  return {
+    ...cursor,
+    id: `cursor ${cursor.id}`,
+    kind: cursor.consumers === undefined ? "Cursor" : "Shared cursor",
+    link: linkTo(["logs", log], { tab: "cursors" }),
+    concerns: readerConcerns(cursor, rate),
+    consumers: <Holders {...cursor} />,
+    reads: <a href={linkTo(["logs", log])}>{visible(log)}</a>,
+    words: `${log} ${holdersOf(cursor)}`,
+  };
+}
+
+const columns: readonly Column<Row>[] = [
+  {
+    title: "Name",
+    cell: ({ name, kind, link }) => (
+      <>
+        <a href={link}>{visible(name)}</a> <span class="sub">{kind}</span>
+      </>
+    ),
+    rank: ({ name }) => name,
+  },
+  {
+    title: "Status",
+    kind: "wide",
+    cell: ({ concerns }) => <Concerns of={concerns} />,
+    rank: ({ concerns }) => severityOf(concerns),
+  },
+  { title: "Consumers", kind: "long", cell: ({ consumers }) => consumers },
+  { title: "Lag", kind: "number", cell: (row) => <Lag {...row} />, rank: ({ lag }) => lag },
+  { title: "Reads", kind: "long", cell: ({ reads }) => reads },
+];
 
 /** A table of groups. The rates of the logs decide which lag needs attention. */
 export function GroupList(props: {
   readonly groups: Polled<GroupSummary[]>;
   readonly logs: readonly RatedLog[];
+  /** True: also list the cursors that belong to none of Kafka's groups. */
+  readonly hasCursors?: boolean;
 }): VNode {
-  const { groups } = props;
-  const rates = topicRates(props.logs);
-  const columns: Column<GroupSummary>[] = [
-    {
-      title: "Name",
-      cell: ({ name }) => <a href={linkTo(["groups", name])}>{visible(name)}</a>,
-      rank: ({ name }) => name,
-    },
-    {
-      title: "Status",
-      kind: "wide",
-      cell: (group) => <Concerns of={groupConcerns(group, rates)} />,
-      rank: (group) => severityOf(groupConcerns(group, rates)),
-    },
-    { title: "State", cell: ({ state }) => <GroupState state={state} /> },
-    {
-      title: "Members",
-      kind: "number",
-      cell: ({ memberCount }) => count(memberCount),
-      rank: ({ memberCount }) => memberCount,
-    },
-    { title: "Lag", kind: "number", cell: (group) => <Lag {...group} />, rank: ({ lag }) => lag },
-    { title: "Topics", kind: "long", cell: ({ topics }) => <Topics topics={topics} /> },
+  const { groups, logs, hasCursors = false } = props;
+  const cursors = useAllCursors();
+  const [ofTopics, ofLogs] = [topicRates(logs), new Map(logs.map((log) => [log.name, log.rate]))];
+  const own = cursors.value?.filter(({ group, consumers }) => consumers ?? group === undefined);
+  const rows = [
+    ...withLagMs(groups.value ?? [], cursors.value).map((group) => groupRow(group, ofTopics)),
+    ...(hasCursors && own ? own : []).map((one) => cursorRow(one, ofLogs.get(one.log) ?? null)),
   ];
+  const hasFailed = (groups.problem ?? cursors.problem) !== undefined;
+  // Without a leader, only the cursors are known.
+  const isKnown = !isLoading(groups) && !isLoading(cursors) && (rows.length > 0 || !hasFailed);
   return (
     <>
       <LoadStatus of={groups} what="the groups" />
+      <LoadStatus of={cursors} what="the cursors" />
       <List
-        title="All consumer groups"
+        title={hasCursors ? "Groups and cursors" : "All consumer groups"}
         columns={columns}
-        rows={groups.value}
-        hasFailed={groups.problem !== undefined}
-        idOf={({ name }) => name}
-        textOf={({ name, topics }) => [name, ...topics.map(({ topic }) => topic)].join(" ")}
+        rows={isKnown ? rows : undefined}
+        hasFailed={hasFailed}
+        idOf={({ id }) => id}
+        textOf={({ name, words }) => `${name} ${words}`}
         order="Status"
-        empty="Kafka's clients have no groups. Groups with shared: true are under Cursors."
+        empty={
+          hasCursors
+            ? "There are no groups or cursors. One appears when a consumer first commits."
+            : "Kafka's clients have no groups. Each partition lists its own cursors."
+        }
       />
     </>
   );

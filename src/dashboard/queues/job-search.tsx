@@ -32,6 +32,7 @@ async function findByKey(
   const read = async (list: string, range = {}): Promise<OffsetPage> =>
     round.json(pathOf(["logs", log, "queues", name, list], { id, key, ...range }));
   let detail = `No job has the key ${key}.`;
+  let code = "page";
   let jobs: OffsetPage["jobs"];
   try {
     ({ jobs } = await read("jobs"));
@@ -43,9 +44,10 @@ async function findByKey(
     // The newest job may be on a later page.
     if (pages.some(({ next }) => next !== null)) throw error;
     jobs = pages.flatMap((page) => page.jobs);
-    detail = `No unfinished job has the key ${key}. Finding others needs an index by key.`;
+    detail = `No unfinished job has the key ${key}. Finding others needs "Index by key".`;
+    code = "keys-not-kept";
   }
-  if (jobs.length === 0) throw new Problem({ detail, code: "page" });
+  if (jobs.length === 0) throw new Problem({ detail, code, log });
   return Math.max(...jobs.map(({ offset }) => offset));
 }
 

@@ -311,7 +311,13 @@ describe("topics and groups", () => {
     await stage.shows("tbody th", hostileShown);
     await expectSound();
     await stage.visit("groups");
-    await stage.shows("tbody", /^click stats\/[^]*Consumer behind\s+empty\s+0\s+720\s+clicks$/);
+    await stage.shows("tbody", /^click stats\/[^]*Kafka group[^]*billing\s+Cursor/);
+    await expectSound();
+    await page.getByLabel("Filter groups and cursors").fill("click");
+    await stage.shows(
+      "tbody",
+      /^click stats\/[^]*Consumer behind\s+empty\s+0 members\s+720\s.*behind\s+clicks$/,
+    );
     await expectSound();
   });
 

@@ -47,7 +47,7 @@ test("the consumer that holds its group back is marked, and so is its log", asyn
   await rewrite(/cursors\?withLagMs=true/, "cursors", { consumers, lagMs: 20_000 });
   await stage.open("logs/trips?tab=cursors");
   await stage.shows("tbody", /Consumer behind[^]*lively\s+128 shards[^]*frozen\s+stuck/);
-  await stage.expectFit(320);
+  await stage.expectFit(320, 900, 1100);
   await stage.visit("");
   await stage.shows("tbody", /^trips\s+Consumer behind/);
 });
