@@ -74,6 +74,7 @@ const rareCases = {
   "a move to a trimmed offset meets a first commit": runOf("slow", 708813460),
   "two loops read over HTTP at once": runOf("careless", 3028057273),
   "one entry blocks a job and releases its key": runOf("strict", 1286536596),
+  "a new member still catches up before a group's deploy": runOf("groups", 1691519995),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

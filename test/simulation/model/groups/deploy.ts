@@ -72,6 +72,7 @@ export class Deploy {
   async run(): Promise<void> {
     const { random } = this.#program;
     const { plan, scene } = this.#parts;
+    await this.#waitForMembers();
     const traffic = this.#produce();
     const join = (): Member => this.#join(random.pick(["inline", "inline", "flushing"]));
     // Without onHandover, a consumer must have shown its pace before a rebalance.
@@ -94,6 +95,16 @@ export class Deploy {
     await Promise.all([first, ...members].map(async (member) => member.leave()));
     this.#program.die();
     scene.world.count("deploys of a group");
+  }
+
+  /** A new member may still be catching up, and a call that goes there can time out. */
+  async #waitForMembers(): Promise<void> {
+    const { nodes, simulation } = this.#parts.scene.world;
+    const indexes = (): number[] =>
+      nodes.flatMap(({ life }) => life?.core.replica.appliedIndex ?? []);
+    const [target, untilMs] = [Math.max(...indexes()), simulation.nowMs + 60_000];
+    while (Math.min(...indexes()) < target && simulation.nowMs < untilMs)
+      await this.#program.pause(100);
   }
 
   #isEven(count: number): boolean {
