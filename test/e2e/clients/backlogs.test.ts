@@ -148,7 +148,7 @@ describe.each([
   };
   const paged = async (query: string): Promise<Place[]> => {
     const params = new URLSearchParams(query);
-    const answer = await fetch(`${urlOf()}/Data?${params}`);
+    const answer = await fetch(`${urlOf()}/Data?${params.toString()}`);
     const { messages, next } = (await answer.json()) as { messages: Shown[]; next: number | null };
     const restCount = Number(params.get("limit") ?? count) - messages.length;
     const isComplete = next === null || next >= Number(params.get("to") ?? count);

@@ -272,7 +272,7 @@ test("read() and last() of an HttpClient share its limit on concurrent requests"
   await writer.createLog("default", { keys: true });
   await client.stream("a").last();
   count = 0;
-  const opened = Promise.withResolvers<void>();
+  const opened = Promise.withResolvers<undefined>();
   gate = opened.promise;
   const reads = Array.from({ length: 150 }, () => [
     client.stream("a").read(),
@@ -280,7 +280,7 @@ test("read() and last() of an HttpClient share its limit on concurrent requests"
   ]);
   await new Promise((resolve) => setImmediate(resolve));
   expect(count).toBe(256);
-  opened.resolve();
+  opened.resolve(undefined);
   await Promise.all(reads.flat());
   await client.close();
 });
