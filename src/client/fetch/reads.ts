@@ -89,7 +89,7 @@ export class HttpReads implements ReadSource<LineBatch> {
     const places = transport.requests.limit;
     const kind = kindOf("GET", this.#path({ ...match, shards: undefined }));
     if (!follow) await places.take(kind, { signal, deadlineMs: Infinity, outcome: null });
-    const onStarted = follow ? undefined : () => places.give(kind);
+    const onStarted = follow ? undefined : places.hold(kind);
     return (server, offset, range) => {
       const { consistency, purgeCount, limit } = range;
       const from = offset === 0 && findsOwnStart(range) ? "earliest" : offset;

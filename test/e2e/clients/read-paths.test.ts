@@ -262,25 +262,20 @@ describe.each(Object.entries(data))("%s", (kind, row) => {
 
 test("read() and last() of an HttpClient share its limit on concurrent requests", async () => {
   let count = 0;
-  let gate = Promise.resolve();
   const counted: typeof fetch = async (...request) => {
     count += 1;
-    await gate;
     return fetch(...request);
   };
   const client = overHttp(leader.httpUrl, counted);
   await writer.createLog("default", { keys: true });
   await client.stream("a").last();
   count = 0;
-  const opened = Promise.withResolvers<undefined>();
-  gate = opened.promise;
-  const reads = Array.from({ length: 150 }, () => [
+  const reads = Array.from({ length: 50 }, () => [
     client.stream("a").read(),
     client.stream("a").last(),
   ]);
-  await new Promise((resolve) => setImmediate(resolve));
-  expect(count).toBe(256);
-  opened.resolve(undefined);
+  await new Promise((resolve) => process.nextTick(resolve));
+  expect(count).toBe(64);
   await Promise.all(reads.flat());
   await client.close();
 });

@@ -6,8 +6,10 @@
  * Requests of one kind, such as the reads of one log, may hold at most twice as many places as are
  * free. So those that wait for a slow bucket always leave places for other kinds.
  *
- * A browser queues the requests beyond its six connections, and the client would take that wait for
- * a silent server. So there, all reads of keys are one kind, which has six places.
+ * Reads of keys come in large bursts and are quick, so they have a lower limit, which saves
+ * connections. A slow one may wait for the bucket, and stops counting against that limit. A browser
+ * queues the requests beyond its six connections, and the client would take that wait for a silent
+ * server. So there, all reads of keys are one kind, which has six places.
  *
  * Invariants: requests of one kind start in order, and the kinds take turns.
  */
@@ -18,13 +20,16 @@ import type { Outcome } from "../../../common/errors.js";
 
 export const requestsMax = 384;
 
-const inBrowser = { kind: "keys", requestsMax: 6 };
+/** The limits for reads of keys: in all, and of one log. A read counts for `quickMs` at most. */
+const keyReads = { kind: "keys", requestsMax: 100, ofLogMax: 64, quickMs: 400 };
+const inBrowser = { kind: "browser", requestsMax: 6 };
 
 /** A request's method, and its path without the query. */
 export function kindOf(method: string, path: string): string {
   const isBrowser = "document" in globalThis || "importScripts" in globalThis;
-  if (isBrowser && method === "GET" && /[?&]key=/.test(path)) return inBrowser.kind;
-  return `${method} ${path.replace(/\?.*/, "")}`;
+  const isOfKey = method === "GET" && /[?&]key=/.test(path);
+  if (isBrowser && isOfKey) return inBrowser.kind;
+  return `${isOfKey ? keyReads.kind : method} ${path.replace(/\?.*/, "")}`;
 }
 
 interface Wait {
@@ -38,6 +43,9 @@ export class RequestLimit {
   readonly #clock: Clock;
   #freeCount = requestsMax;
   readonly #openCounts = new Map<string, number>();
+  /** The reads of keys that count against their limit: by kind, and in all. */
+  readonly #quickCounts = new Map<string, number>();
+  #quickCount = 0;
   /** The functions that start the waiting requests, by kind. Their callers bound their number. */
   readonly #waiting = new Map<string, Set<() => void>>();
 
@@ -45,7 +53,7 @@ export class RequestLimit {
     this.#clock = clock;
   }
 
-  /** Takes a place if that needs no wait. The caller returns it with `give`. */
+  /** Takes a place if that needs no wait. The caller then calls `hold` or `give`. */
   tryTake(kind: string): boolean {
     return !this.#waiting.has(kind) && this.#takeIfFree(kind);
   }
@@ -74,11 +82,34 @@ export class RequestLimit {
     });
   }
 
-  give(kind: string): void {
-    const count = (this.#openCounts.get(kind) ?? 0) - 1;
-    if (count > 0) this.#openCounts.set(kind, count);
-    else this.#openCounts.delete(kind);
+  /** Uses a place that was taken. @returns The function that returns it. */
+  hold(kind: string): () => void {
+    let isQuick = isKeyRead(kind);
+    const slowDown = (): void => {
+      isQuick = false;
+      this.#countQuick(kind, -1);
+      this.#startWaiting();
+    };
+    const timer = isQuick ? this.#clock.setTimer(keyReads.quickMs, slowDown) : undefined;
+    return () => {
+      timer?.cancel();
+      this.give(kind, isQuick);
+    };
+  }
+
+  give(kind: string, isQuick = isKeyRead(kind)): void {
+    add(this.#openCounts, kind, -1);
+    if (isQuick) this.#countQuick(kind, -1);
     this.#freeCount += 1;
+    this.#startWaiting();
+  }
+
+  #countQuick(kind: string, change: number): void {
+    add(this.#quickCounts, kind, change);
+    this.#quickCount += change;
+  }
+
+  #startWaiting(): void {
     // A kind that is served goes to the end of the map, where this loop reaches it again.
     for (const [next, queue] of this.#waiting) {
       if (this.#freeCount === 0) return;
@@ -93,10 +124,25 @@ export class RequestLimit {
     const count = this.#openCounts.get(kind) ?? 0;
     if (count >= 2 * this.#freeCount) return false;
     if (kind === inBrowser.kind && count >= inBrowser.requestsMax) return false;
-    this.#openCounts.set(kind, count + 1);
+    if (isKeyRead(kind)) {
+      const isFull = (this.#quickCounts.get(kind) ?? 0) >= keyReads.ofLogMax;
+      if (isFull || this.#quickCount >= keyReads.requestsMax) return false;
+      this.#countQuick(kind, 1);
+    }
+    add(this.#openCounts, kind, 1);
     this.#freeCount -= 1;
     return true;
   }
+}
+
+function isKeyRead(kind: string): boolean {
+  return kind.startsWith(keyReads.kind);
+}
+
+function add(counts: Map<string, number>, kind: string, change: number): void {
+  const count = (counts.get(kind) ?? 0) + change;
+  if (count > 0) counts.set(kind, count);
+  else counts.delete(kind);
 }
 
 function lateError(outcome: Outcome | null): ProglogError {

@@ -75,6 +75,7 @@ export class Requests {
         throw new ProglogError("unavailable", silent(server).message, { outcome });
       }
     }
+    const release = isCounted ? this.limit.hold(kind) : undefined;
     let bytes = 0;
     /** The state of the link if this request times out; undefined until its answer begins. */
     let linkIfLate: "doubtful" | "full" | undefined;
@@ -107,7 +108,7 @@ export class Requests {
     } finally {
       watch.close();
       timer.cancel();
-      if (isCounted) this.limit.give(kind);
+      release?.();
       if (isStream !== true) {
         forget();
         request.abort(requestEnded);

@@ -41,11 +41,25 @@ test("in a browser, all logs share six reads, and further ones wait until their 
   ]);
 });
 
-test("elsewhere, slow reads have a bound, and delay no other log", async () => {
+test("elsewhere, a burst opens 64 requests for a log, and 100 in all", async () => {
   const { clock, read, paths } = start();
   void read("a", 1000);
   await clock.advance(1);
-  void read("b", 1);
+  expect(paths).toHaveLength(64);
+  void read("b", 1000);
   await clock.advance(300);
-  expect([paths.length, paths.at(-1)]).toEqual([257, "/logs/b/data"]);
+  expect(paths).toHaveLength(100);
+});
+
+test("slow reads make way for others, but have a bound, and delay no other log", async () => {
+  const { clock, read, paths } = start();
+  void read("a", 1000, 60_000);
+  await clock.advance(1);
+  await clock.advance(450);
+  expect(paths).toHaveLength(128);
+  for (let step = 0; step < 20; step += 1) await clock.advance(100);
+  expect(paths).toHaveLength(256);
+  void read("b", 1);
+  await clock.advance(100);
+  expect(paths.slice(256)).toEqual(["/logs/b/data"]);
 });
