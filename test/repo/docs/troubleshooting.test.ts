@@ -47,6 +47,7 @@ test("the page names no alert that doesn't exist", () => {
 const releasedLinks = [
   "docs/operate/damage.md#an-entry-stops-every-node",
   "docs/operate/damage.md#members-differ",
+  "docs/operate/damage.md#the-cluster-has-lost-entries",
   "docs/operate/kubernetes.md#if-a-pod-is-down",
   "docs/troubleshooting.md#a-certificate-is-refused",
   "docs/troubleshooting.md#a-limit-is-nearly-reached",
