@@ -27,8 +27,6 @@ export interface CheckFacts {
   readonly strangers: NonNullable<BucketNotes["strangers"]> | undefined;
   /** The other clusters at the same address. They are looked up only once a key was erased. */
   readonly neighbors: readonly string[];
-  /** The start time of the last completed read-back, and the applied index at that time. */
-  readonly readBack: BucketNotes["read"];
   /** The start time of the last read-back that found the newest state restorable. */
   readonly wholeMs: number | undefined;
   readonly keep: RetentionFacts | undefined;
