@@ -14,7 +14,7 @@ import { assert } from "../common/assert.js";
 import type { Caller } from "../common/caller.js";
 import type { Timer } from "../common/clock.js";
 import { noteDiscard } from "../common/discards.js";
-import { ProglogError } from "../common/errors.js";
+import { ProglogError, stopping } from "../common/errors.js";
 import { callWork } from "../common/work-budget.js";
 import type { Lane } from "../common/work-budget.js";
 import type { Span } from "../observability/tracing.js";
@@ -36,11 +36,6 @@ export class ClientGoneError extends Error {
 
 /** A shared instance. Thousands of clients may disconnect at once, and creating errors is slow. */
 export const clientGone = new ClientGoneError();
-
-/** The error for streams and for waiting requests when the node stops. */
-export function stopping(): ProglogError {
-  return new ProglogError("unavailable", "The node is stopping.");
-}
 
 /**
  * Larger answers may not fit the socket's buffer. So they count towards the HTTP server's limits

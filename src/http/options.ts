@@ -4,7 +4,7 @@
  * Invariant: every resource that a client can use up has a limit here, and no limit can be turned
  * off.
  */
-import { ProglogError } from "../common/errors.js";
+import { invalid } from "../common/errors.js";
 
 export interface HttpOptions {
   /** Maximum size of a record, with its value, key and headers. */
@@ -119,8 +119,4 @@ export function resolveHttpOptions(options: GivenHttpOptions): HttpOptions {
     throw invalid("Option requestTimeoutMs must not be below headersTimeoutMs.");
   }
   return resolved;
-}
-
-function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
 }

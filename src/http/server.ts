@@ -12,13 +12,13 @@ import type { AddressInfo, DropArgument } from "node:net";
 import type { Duplex } from "node:stream";
 
 import type { Caller } from "../common/caller.js";
-import { ProglogError } from "../common/errors.js";
+import { ProglogError, stopping } from "../common/errors.js";
 import { callWork } from "../common/work-budget.js";
 import type { TlsFiles } from "../wire/tls/tls-files.js";
 import { tlsByte, TlsListener } from "../wire/tls/tls-listener.js";
 import { createHost } from "./exchange-host.js";
 import type { ExchangeHost, HttpServices } from "./exchange-host.js";
-import { addPosition, ClientGoneError, Exchange, stopping } from "./exchange.js";
+import { addPosition, ClientGoneError, Exchange } from "./exchange.js";
 import { resolveHttpOptions } from "./options.js";
 import type { GivenHttpOptions } from "./options.js";
 import { hostRefusal } from "./request/allowed-hosts.js";

@@ -27,31 +27,8 @@ import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";
+import type { FormAnswer, FormRequest } from "../service/api.js";
 import type { FormationState, Pledge } from "../storage/identity.js";
-
-/** What a new node tells another. */
-export interface FormRequest {
-  readonly member: Member;
-  /** The new nodes that the sender knows, including itself. */
-  readonly view: readonly Member[];
-  /** The cluster that the sender proposes; null if it doesn't propose one. */
-  readonly proposal: Pledge | null;
-  /** How many times the sender has made a proposal or declared one void. */
-  readonly nth: number;
-}
-
-export interface FormAnswer {
-  /**
-   * The cluster that the node belongs to. If the node doesn't belong to one yet, this is an
-   * existing cluster that the node has discovered, if any.
-   */
-  readonly clusterId: string | null;
-  /** True if the node is ready to form a cluster. */
-  readonly isForming: boolean;
-  readonly member: Member;
-  readonly view: readonly Member[];
-  readonly pledge: Pledge | null;
-}
 
 export interface FormationParts {
   readonly clock: Clock;

@@ -63,3 +63,20 @@ export interface Transport {
   lastContact(peer: NodeId): number | undefined;
   close(): Promise<void>;
 }
+
+/** Wraps a transport. `hear` sees each message that arrives, before the receiver does. */
+export function overheard(transport: Transport, hear: (message: Message) => void): Transport {
+  return {
+    send: (message) => transport.send(message),
+    setPeers: (peers) => transport.setPeers(peers),
+    onMessage: (receive) => {
+      transport.onMessage((message) => {
+        hear(message);
+        receive(message);
+      });
+    },
+    onUnreachable: (report) => transport.onUnreachable(report),
+    lastContact: (peer) => transport.lastContact(peer),
+    close: async () => transport.close(),
+  };
+}

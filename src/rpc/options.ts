@@ -4,7 +4,7 @@
  * Invariant: everything that a client can make grow has a limit here, and no limit can be turned
  * off.
  */
-import { ProglogError } from "../common/errors.js";
+import { invalid } from "../common/errors.js";
 import { messageBytesMaxDefault } from "../wire/managed-channel.js";
 
 export interface RpcOptions {
@@ -106,8 +106,4 @@ export function resolveRpcOptions(options: GivenRpcOptions): RpcOptions {
     throw invalid("Option partialBytesMax must not be below messageBytesMax.");
   }
   return resolved;
-}
-
-function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
 }

@@ -6,7 +6,7 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { ProglogError } from "../errors.js";
+import { invalid } from "../errors.js";
 import {
   countStoredRecords,
   detailAttributes,
@@ -92,8 +92,4 @@ export function checkDetails(records: Buffer): void {
       throw invalid("A producer's time must be in milliseconds since 1970.");
     }
   }
-}
-
-function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
 }

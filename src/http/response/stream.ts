@@ -7,7 +7,7 @@
  */
 import { resumed as resumedMatch, withoutShards } from "../../common/api/keys/keys.js";
 import type { Timer } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
+import { ProglogError, stopping } from "../../common/errors.js";
 import { decodeBatch, slicesOf, timestampOf } from "../../common/record.js";
 import type { RangeStart } from "../../service/api.js";
 import { offsetAt, streamTo } from "../../service/keys/search.js";
@@ -15,7 +15,7 @@ import { kindOfRead } from "../../service/records/stream-permits.js";
 import type { StreamKind } from "../../service/records/stream-permits.js";
 import { batchesOf, Round } from "../../service/records/tails.js";
 import type { Delivery } from "../../service/records/tails.js";
-import { clientGone, stopping } from "../exchange.js";
+import { clientGone } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
 import { integer } from "../openapi/description.js";
 import { invalid } from "../request/json-body.js";

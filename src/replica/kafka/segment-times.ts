@@ -23,7 +23,7 @@ import type { WorkBudget } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
+import { noneIfTrimmed } from "../../storage/commit-log/trimmed.js";
 import { readWholeFile, removeIfThere, replaceFile } from "../../storage/disk/disk.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import type { Background, Task } from "../background.js";
@@ -278,9 +278,4 @@ function note(times: LogTimes, { baseOffset, checksum }: SegmentRef, latestMs: n
 
 function pathOf(log: number): string {
   return `${directory}/${String(log).padStart(10, "0")}`;
-}
-
-function noneIfTrimmed(error: unknown): RecordBatch[] {
-  if (isTrimmedError(error)) return [];
-  throw error;
 }

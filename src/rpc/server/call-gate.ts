@@ -22,7 +22,7 @@ import type {
 import { Metadata, status } from "@grpc/grpc-js";
 
 import { BusySignal } from "../../common/busy-signal.js";
-import { ProglogError } from "../../common/errors.js";
+import { ProglogError, stopping } from "../../common/errors.js";
 import { callWork } from "../../common/work-budget.js";
 import type { Lane, LaneName, WorkBudget } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
@@ -489,8 +489,4 @@ function pauseWithoutReader(call: ServerDuplexStream<unknown, unknown>): void {
     call.pause();
     call.once("drain", () => call.resume());
   });
-}
-
-function stopping(): ProglogError {
-  return new ProglogError("unavailable", "The node is stopping.");
 }

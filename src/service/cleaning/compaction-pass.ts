@@ -24,7 +24,7 @@ import type { RecordBatch } from "../../common/record.js";
 import type { Replica } from "../../replica/replica.js";
 import type { RemovalSettings } from "../../state-machine/cleaning/table.js";
 import type { CompactionRow } from "../../storage/checkpoint/rows.js";
-import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
+import { noneIfTrimmed } from "../../storage/commit-log/trimmed.js";
 import type { Deadlines } from "./deadlines.js";
 import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
 import { OffsetBitmap } from "./offset-bitmap.js";
@@ -244,9 +244,4 @@ function isTombstone(records: Buffer, position: number, rule: TombstoneRule): bo
   const isOurs = rule === "json-null-or-empty" && (attributes & detailAttributes) === 0;
   if (!isJson) return isOurs && start === end;
   return end - start <= 64 && /^(?:\s*null\s*)?$/.test(records.toString("latin1", start, end));
-}
-
-function noneIfTrimmed(error: unknown): RecordBatch[] {
-  if (isTrimmedError(error)) return [];
-  throw error;
 }

@@ -7,6 +7,7 @@
  */
 import type { Clock } from "../../common/clock.js";
 import type { Message, NodeId } from "../../raft/index.js";
+import { overheard } from "../../replica/transport.js";
 import type { Transport } from "../../replica/transport.js";
 
 /** A message that isn't confirmed in this time was probably lost, so another one is timed. */
@@ -41,6 +42,7 @@ export class RoundTrips {
   /** Wraps a transport to watch the messages that pass. */
   over(transport: Transport): Transport {
     return {
+      ...overheard(transport, (message) => this.#heard(message)),
       send: (message) => {
         const isSent = transport.send(message);
         if (isSent && message.type === "appendRequest") {
@@ -53,17 +55,6 @@ export class RoundTrips {
         for (const id of this.#trips.keys()) if (!kept.has(id)) this.#trips.delete(id);
         transport.setPeers(peers);
       },
-      onMessage: (receive) => {
-        transport.onMessage((message) => {
-          this.#heard(message);
-          receive(message);
-        });
-      },
-      onUnreachable: (report) => {
-        transport.onUnreachable(report);
-      },
-      lastContact: (peer) => transport.lastContact(peer),
-      close: async () => transport.close(),
     };
   }
 

@@ -7,6 +7,7 @@
  */
 import type { Clock } from "../../common/clock.js";
 import type { Message, NodeId, RaftStatus, VoteRequest, VoteResponse } from "../../raft/index.js";
+import { overheard } from "../../replica/transport.js";
 import type { Transport } from "../../replica/transport.js";
 
 const refusalsMax = 32;
@@ -60,24 +61,11 @@ export class VoteRefusals {
   /** Wraps a transport to watch the messages that pass. */
   over(transport: Transport): Transport {
     return {
+      ...overheard(transport, (message) => this.#heard(message)),
       send: (message) => {
         if (message.type === "voteResponse") this.#answered(message);
         return transport.send(message);
       },
-      setPeers: (peers) => {
-        transport.setPeers(peers);
-      },
-      onMessage: (receive) => {
-        transport.onMessage((message) => {
-          this.#heard(message);
-          receive(message);
-        });
-      },
-      onUnreachable: (report) => {
-        transport.onUnreachable(report);
-      },
-      lastContact: (peer) => transport.lastContact(peer),
-      close: async () => transport.close(),
     };
   }
 

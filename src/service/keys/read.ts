@@ -9,10 +9,10 @@
 import { lastMax } from "../../common/api/keys/keys.js";
 import type { KeyRead, KeyReadRequest } from "../../common/api/keys/keys.js";
 import type { Clock } from "../../common/clock.js";
+import { invalid } from "../../common/errors.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService, ReadOptions } from "../api.js";
 import type { ReaderMemory } from "../readers/reader-memory.js";
-import { invalid } from "../records/log-handle.js";
 import { batchesOf } from "../records/tails.js";
 
 /** The size limit of a response. It's small enough to skip the readers' memory budget. */

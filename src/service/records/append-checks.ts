@@ -5,7 +5,7 @@
  * A "step" is a change that commits together with the append: it moves a cursor, or finishes a job.
  */
 import type { Conditions } from "../../common/api/append-batching.js";
-import { ProglogError } from "../../common/errors.js";
+import { invalid, ProglogError } from "../../common/errors.js";
 import { cursorError, jobError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { CursorStep } from "../../state-machine/cursors/table.js";
@@ -13,7 +13,7 @@ import type { ProducerSequence } from "../../state-machine/producers.js";
 import type { JobStep } from "../../state-machine/queues/table.js";
 import type { CursorMove } from "../api.js";
 import { checkConditions, keepsKeys, keysNotKept } from "../keys/guard.js";
-import { invalid, isOffset } from "./log-handle.js";
+import { isOffset } from "./log-handle.js";
 import type { LogHandle, ReplicatedLogOptions, ReplicatedLogParts } from "./log-handle.js";
 import { proposeVoid } from "./outcome.js";
 import { storedFrom } from "../cursors/unread.js";

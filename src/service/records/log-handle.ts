@@ -158,7 +158,3 @@ export class LogHandle {
 export function isOffset(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }
-
-export function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
-}

@@ -7,12 +7,11 @@
  */
 import { bytesOfSeries, seriesCountMax } from "../../common/api/series.js";
 import type { SeriesAppend, SeriesRequest, SeriesResult } from "../../common/api/series.js";
-import { ProglogError } from "../../common/errors.js";
+import { invalid, ProglogError } from "../../common/errors.js";
 import { countRecords } from "../../common/record.js";
 import type { Span } from "../../observability/tracing.js";
 import type { LogService } from "../api.js";
 import { checkBytes } from "./append-checks.js";
-import { invalid } from "./log-handle.js";
 import type { ReplicatedLogParts } from "./log-handle.js";
 import { producerFrom, namedProducer } from "./producer.js";
 import type { ProducerSequence } from "./producer.js";

@@ -10,7 +10,7 @@
  */
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
+import { ProglogError, stopping } from "../../common/errors.js";
 import type {
   RemoteIndex,
   RemoteSegments,
@@ -241,8 +241,4 @@ export class ObjectReads implements RemoteSegments {
     const why = this.#requests.isFailing ? "which is failing" : "which didn't respond in time";
     return new ProglogError("unavailable", `These records are only in the bucket, ${why}. Retry.`);
   }
-}
-
-function stopping(): ProglogError {
-  return new ProglogError("unavailable", "The node is stopping.");
 }

@@ -16,6 +16,12 @@ export function isTrimmedError(error: unknown): boolean {
   return error instanceof ProglogError && error.code === "offset-trimmed";
 }
 
+/** Turns the error of a read below the start of the log into an empty result. */
+export function noneIfTrimmed(error: unknown): never[] {
+  if (isTrimmedError(error)) return [];
+  throw error;
+}
+
 /** The error for reading or replacing a trimmed segment. */
 export function segmentTrimmed(): ProglogError {
   return new ProglogError("unavailable", "The segment has been trimmed.");

@@ -15,7 +15,7 @@ import type { SecureContextOptions } from "node:tls";
 import { isNodeCertificate, nodeDnsName } from "../../common/caller.js";
 import type { Clock } from "../../common/clock.js";
 import { ownerAdvice } from "../../common/denied-file.js";
-import { ProglogError } from "../../common/errors.js";
+import { invalid, ProglogError } from "../../common/errors.js";
 import { decodeText } from "../../common/text/decode.js";
 import { isPemBody, isPemText, isPlainPath } from "../../common/text/secret-text.js";
 import { endMsOf, pathOf } from "./certificate-path.js";
@@ -267,8 +267,4 @@ function readFile(what: string, source: string): string {
 /** Names a source for an error. Quotes only a path, because anything else may be a key. */
 function nameOf(what: string, source: string): string {
   return isPlainPath(source) ? `The ${what} file ${source}` : `The ${what} for TLS`;
-}
-
-function invalid(detail: string, cause?: unknown): ProglogError {
-  return new ProglogError("invalid-request", detail, { cause });
 }

@@ -6,7 +6,7 @@
 import { expect, test } from "vitest";
 
 import { Formation } from "../../../src/membership/formation.js";
-import type { FormAnswer, FormRequest } from "../../../src/membership/formation.js";
+import type { FormAnswer, FormRequest } from "../../../src/service/api.js";
 import type { Member } from "../../../src/raft/index.js";
 import type { FormationState } from "../../../src/storage/identity.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";

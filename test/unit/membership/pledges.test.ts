@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 
 import { sleep } from "../../../src/common/clock.js";
 import { Formation } from "../../../src/membership/formation.js";
-import type { FormAnswer, FormRequest } from "../../../src/membership/formation.js";
+import type { FormAnswer, FormRequest } from "../../../src/service/api.js";
 import type { Member } from "../../../src/raft/index.js";
 import type { FormationState, Pledge } from "../../../src/storage/identity.js";
 import { manualClock, randomFrom, settled } from "../storage/simulated.js";

@@ -16,6 +16,7 @@ import type { SecretOptions } from "../../../client/grpc/secrets.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
+import { counted } from "../../../service/explain/types.js";
 import type { ClusterCounts } from "../../../service/logs/cluster-backups.js";
 import { BackupWriter } from "../../../storage/backup-file.js";
 import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js";
@@ -281,8 +282,4 @@ function recordsText({ count, startOffset, endOffset }: BackupSummary): string {
 export function countsText({ logCount, count, cursorCount, queueCount }: ClusterCounts): string {
   const all = [counted(logCount, "log"), counted(count, "record"), counted(cursorCount, "cursor")];
   return [...all, counted(queueCount, "queue")].join(", ");
-}
-
-function counted(count: number, noun: string): string {
-  return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -12,7 +12,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { RecordDetails, RecordHeader } from "../../../common/api/record-details.js";
 import { isStub } from "../../../common/api/cleaning/removal.js";
 import { wholeContentOf } from "../../../common/api/whole-record.js";
-import { ProglogError } from "../../../common/errors.js";
+import { invalid } from "../../../common/errors.js";
 import { checkEncodable, headerValueOf } from "../../../common/record.js";
 import type { LogRecord, NewContent, RecordContent } from "../../../common/record.js";
 import { parseJson } from "../../../common/text/parse-json.js";
@@ -178,8 +178,4 @@ function isSet(fields: Fields, name: string): boolean {
 
 function isObject(given: unknown): given is Fields {
   return typeof given === "object" && given !== null && !Array.isArray(given);
-}
-
-function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
 }

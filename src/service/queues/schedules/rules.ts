@@ -12,7 +12,7 @@ import { Cron } from "croner";
 
 import type { ScheduleRule } from "../../../common/api/queues/schedules.js";
 import { everyMsRange } from "../../../common/api/queues/schedules.js";
-import { ProglogError } from "../../../common/errors.js";
+import { invalid } from "../../../common/errors.js";
 
 const hourMs = 3_600_000;
 /** No zone changes its offset twice within this time, and no offset is larger. */
@@ -164,8 +164,4 @@ function momentOf(
     else high = middle;
   }
   return { atMs: high, isSkipped: true };
-}
-
-function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
 }
