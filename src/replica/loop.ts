@@ -84,8 +84,9 @@ export interface ReplicaParts {
 }
 
 export class ReplicaLoop {
+  readonly #failure = Promise.withResolvers<Error>();
   /** Resolves if the node must stop: the disk has failed, or an invariant is broken. */
-  readonly failed: Promise<Error>;
+  readonly failed = this.#failure.promise;
   readonly raft: Raft;
   readonly applier: Applier;
   readonly proposals: Proposals;
@@ -129,7 +130,6 @@ export class ReplicaLoop {
   #timer: Timer | undefined;
   #isStopped = false;
   #hadLeadership = false;
-  #reportFailure: (error: Error) => void = () => undefined;
   readonly #onFailed = (error: Error): void => {
     this.fail(error);
   };
@@ -196,9 +196,6 @@ export class ReplicaLoop {
       clock: parts.clock,
       lane: parts.budget.lane("background"),
       machine: () => (this.#isStopped || this.installing.isBusy ? undefined : this.applier.machine),
-    });
-    this.failed = new Promise((resolve) => {
-      this.#reportFailure = resolve;
     });
   }
 
@@ -538,7 +535,7 @@ export class ReplicaLoop {
   fail(error: Error): void {
     // Resolve `failed` even if the loop has already stopped. Otherwise a shutdown could wait
     // forever for a disk that has failed.
-    this.#reportFailure(error);
+    this.#failure.resolve(error);
     if (this.#isStopped) return;
     this.#parts.logger.error({ error: error.message, stack: error.stack }, "replica-failed");
     this.raft.step({ type: "ioFailed" });

@@ -66,10 +66,7 @@ const foundingCount = 2;
 /** @throws DamageError, DiskError */
 export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
   const { disk, clock, random, nodeId } = parts;
-  let onFailed: (error: Error) => void = () => undefined;
-  const failing = new Promise<never>((_resolve, reject) => {
-    onFailed = reject;
-  });
+  const { promise: failing, reject: onFailed } = Promise.withResolvers<never>();
   failing.catch(() => undefined);
   const checkpoint = (await parts.checkpoints.load()) ?? emptyCheckpoint;
   const raftLogOptions = {

@@ -18,21 +18,16 @@ export const spareBytes = 4 * 1024 * 1024;
  * running node that would stop because of the failure.
  */
 export class Failing {
-  readonly onFailed: (error: Error) => void;
-  readonly #failure: Promise<never>;
+  readonly #failure = Promise.withResolvers<never>();
+  readonly onFailed: (error: Error) => void = this.#failure.reject;
 
   constructor() {
-    let reject: (error: Error) => void = () => undefined;
-    this.#failure = new Promise<never>((_resolve, rejectFailure) => {
-      reject = rejectFailure;
-    });
-    this.#failure.catch(() => undefined);
-    this.onFailed = reject;
+    this.#failure.promise.catch(() => undefined);
   }
 
   /** Settles like the promise, or rejects as soon as the log fails. */
   async unless<T>(promise: Promise<T>): Promise<T> {
-    return Promise.race([promise, this.#failure]);
+    return Promise.race([promise, this.#failure.promise]);
   }
 }
 

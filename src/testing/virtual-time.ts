@@ -93,10 +93,7 @@ export class VirtualTime {
 
   /** Moves time until the promise settles, and returns its value or throws its error. */
   async wait<T>(work: Promise<T>, kind: WaitKind = "operation"): Promise<T> {
-    let fail: (error: Error) => void = () => undefined;
-    const failed = new Promise<never>((_resolve, reject) => {
-      fail = reject;
-    });
+    const { promise: failed, reject: fail } = Promise.withResolvers<never>();
     const wait: Wait = { kind, fail };
     const leaveCall = this.handlers.enterCall();
     this.#add(wait);

@@ -66,10 +66,11 @@ export interface SlotHostParts<Node extends SlotNode> {
 }
 
 export class SlotHost<Node extends SlotNode> {
+  readonly #failure = Promise.withResolvers<Error>();
   /** Resolves with the reason if the process can't continue. */
-  readonly failed: Promise<Error>;
+  readonly failed = this.#failure.promise;
   readonly #parts: SlotHostParts<Node>;
-  readonly #started: Promise<undefined>;
+  readonly #started = Promise.withResolvers<undefined>();
   readonly #stopping = new AbortController();
   readonly #running = new Set<Promise<void>>();
   #node: Node | undefined;
@@ -82,14 +83,10 @@ export class SlotHost<Node extends SlotNode> {
   #leaderlessLooks = 0;
   #isWaitingForSpace = false;
   #lastProblem = "";
-  #reportStart: () => void = () => undefined;
-  #reportFailure: (error: Error) => void = () => undefined;
 
   /** Claims a slot, and starts its node. */
   constructor(parts: SlotHostParts<Node>) {
     this.#parts = parts;
-    this.#started = new Promise((resolve) => (this.#reportStart = () => resolve(undefined)));
-    this.failed = new Promise((resolve) => (this.#reportFailure = resolve));
     this.#track(this.#runOwn());
     this.#track(this.#watch());
   }
@@ -101,7 +98,7 @@ export class SlotHost<Node extends SlotNode> {
 
   /** @throws Why the first node of the process didn't start; the signal's reason. */
   async untilStarted(signal: AbortSignal): Promise<void> {
-    const failure = await Promise.race([this.#started, this.failed, aborted(signal)]);
+    const failure = await Promise.race([this.#started.promise, this.failed, aborted(signal)]);
     if (failure !== undefined) throw failure;
     signal.throwIfAborted();
   }
@@ -115,7 +112,7 @@ export class SlotHost<Node extends SlotNode> {
   #track(work: Promise<void>): void {
     const running = work
       .catch((error: unknown) => {
-        if (!this.#stopping.signal.aborted) this.#reportFailure(error as Error);
+        if (!this.#stopping.signal.aborted) this.#failure.resolve(error as Error);
       })
       .finally(() => this.#running.delete(running));
     this.#running.add(running);
@@ -180,12 +177,12 @@ export class SlotHost<Node extends SlotNode> {
       const node = await startNode({ slot: slot.name, isGuest, mayForm, signal });
       if (!isGuest) {
         this.#node = node;
-        this.#reportStart();
+        this.#started.resolve(undefined);
       }
       const noted = volume.noteAddress(slot, node.rpcAddr).catch((e: unknown) => this.#warn(e));
       const failure = await Promise.race([node.failed, aborted(signal)]);
       // Before the node is closed, because that can hang if its disk has failed.
-      if (failure !== undefined && !isGuest && !isRemoval(failure)) this.#reportFailure(failure);
+      if (failure !== undefined && !isGuest && !isRemoval(failure)) this.#failure.resolve(failure);
       await Promise.all([node.close(), noted]);
       if (failure !== undefined) throw failure;
     } finally {

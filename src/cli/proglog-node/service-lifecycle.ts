@@ -86,18 +86,14 @@ class Lifecycle {
   readonly #context: ProcessContext;
   readonly #stop: StopRequest;
   /** Resolves when the service has to end. The shutdown timeout starts then. */
-  readonly #due: Promise<void>;
-  #setDue: () => void = () => undefined;
+  readonly #due = Promise.withResolvers<unknown>();
 
   constructor(service: Service, logger: ProcessLogger, context: ProcessContext, stop: StopRequest) {
     this.#service = service;
     this.#logger = logger;
     this.#context = context;
     this.#stop = stop;
-    this.#due = new Promise((resolve) => {
-      this.#setDue = resolve;
-    });
-    void stop.asked.then(this.#setDue);
+    void stop.asked.then(this.#due.resolve);
   }
 
   async run(): Promise<number> {
@@ -123,7 +119,7 @@ class Lifecycle {
     const ends: Promise<string | Error>[] = [this.#stop.asked];
     if (started.failed !== undefined) ends.push(started.failed);
     const end = await Promise.race(ends);
-    this.#setDue();
+    this.#due.resolve(undefined);
     if (typeof end === "string") this.#logger.info({ reason: end }, `${what}-stopping`);
     else {
       this.#logger.fatal({ error: end }, `${what}-failed`);
@@ -145,7 +141,7 @@ class Lifecycle {
   }
 
   async #overrun(): Promise<number> {
-    await this.#due;
+    await this.#due.promise;
     const { what, shutdownTimeoutMs } = this.#service;
     await sleep(this.#context.clock, shutdownTimeoutMs);
     this.#logger.error({ shutdownTimeoutMs }, "stop-timed-out");

@@ -43,19 +43,13 @@ export function listenForStop(
   hasTerminal: boolean,
   clock: Pick<Clock, "now"> = systemClock,
 ): StopRequest {
-  let ask: (name: string) => void = () => undefined;
-  let force: () => void = () => undefined;
-  const asked = new Promise<string>((resolve) => {
-    ask = resolve;
-  });
-  const forced = new Promise<void>((resolve) => {
-    force = resolve;
-  });
+  const { promise: asked, resolve: ask } = Promise.withResolvers<string>();
+  const { promise: forced, resolve: force } = Promise.withResolvers<undefined>();
   let first: { readonly name: string; readonly atMs: number } | undefined;
   const hear = (name: string): void => {
     first ??= { name, atMs: clock.now() };
     if (name === first.name && clock.now() - first.atMs < repeatMs) ask(name);
-    else force();
+    else force(undefined);
   };
   for (const signal of ["SIGINT", "SIGTERM"] as const) {
     source.on(signal, () => {
