@@ -157,8 +157,7 @@ function sendAsset(exchange: Exchange, name: string): void {
   const accepted = exchange.request.headers["accept-encoding"] ?? "";
   const isPacked = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/i.test(accepted);
   const key = `${isPacked} ${name}`;
-  const asset = assets.get(key) ?? assetOf(name, isPacked);
-  assets.set(key, asset);
+  const asset = assets.getOrInsertComputed(key, () => assetOf(name, isPacked));
   const { body, type, tag, headers } = asset;
   const encoding = isPacked ? { "Content-Encoding": "gzip" } : {};
   // The headers are copied because the exchange adds its own to them.

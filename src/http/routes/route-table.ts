@@ -79,13 +79,11 @@ export class RouteTable {
     for (const route of routes) {
       const { method, path } = route;
       if (!path.includes("{")) {
-        const methods = this.#exact.get(path) ?? new Map<string, Route>();
-        this.#exact.set(path, methods.set(method, route));
+        this.#exact.getOrInsert(path, new Map()).set(method, route);
         continue;
       }
       const pattern = new RegExp(`^${path.replaceAll(/\{\w+\}/g, "([^/]+)")}$`);
-      const { methods } = this.#patterns.get(path) ?? { methods: new Map<string, Route>() };
-      this.#patterns.set(path, { pattern, methods: methods.set(method, route) });
+      this.#patterns.getOrInsert(path, { pattern, methods: new Map() }).methods.set(method, route);
     }
   }
 

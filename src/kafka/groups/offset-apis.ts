@@ -218,9 +218,8 @@ interface Lookup {
 function fetch({ offsets }: GroupsParts, call: KafkaCall, lookup: Lookup): ValueOf<typeof fetched> {
   const indexes = new Map<string, Set<number>>();
   for (const { name, partitions } of lookup.places) {
-    const known = indexes.get(name) ?? new Set();
+    const known = indexes.getOrInsert(name, new Set());
     for (const index of partitions) known.add(index);
-    indexes.set(name, known);
   }
   const find = offsets.finder(lookup.groupId);
   return Array.from(indexes, ([name, known]) => {

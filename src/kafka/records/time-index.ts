@@ -181,9 +181,7 @@ export class TimeIndex {
   }
 
   #rangesOf({ baseOffset }: SegmentTime): TimedRange[] {
-    const ranges = this.#ranges.get(baseOffset) ?? [];
-    this.#ranges.set(baseOffset, ranges);
-    return ranges;
+    return this.#ranges.getOrInsert(baseOffset, []);
   }
 
   /** Reads the part of a segment that has no ranges yet. */

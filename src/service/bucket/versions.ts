@@ -43,8 +43,7 @@ export function interimVersions(
     const { localBytes = 0, localMs = 0 } = logTable.settingsOf(log) ?? {};
     // `bucket check` can't tell whether an eviction came too late to have an effect.
     if (!logs.has(log) || localBytes + localMs > 0) return [];
-    const segments = byLog.get(log) ?? logs.stateOf(log).segments;
-    byLog.set(log, segments);
+    const segments = byLog.getOrInsertComputed(log, () => logs.stateOf(log).segments);
     return isInterimVersion(row, segments, baseIndexes) ? row.name : [];
   });
 }

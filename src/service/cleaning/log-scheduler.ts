@@ -68,14 +68,13 @@ export class LogScheduler {
 
   /** Schedules a log's task to run within `afterMs`, unless it's backing off after an error. */
   plan(log: number, afterMs: number): void {
-    const logTask = this.#logTasks.get(log) ?? {
+    const logTask = this.#logTasks.getOrInsert(log, {
       dueMs: Infinity,
       timer: undefined,
       isActive: false,
       waitsSinceMs: undefined,
       isPaused: false,
-    };
-    this.#logTasks.set(log, logTask);
+    });
     const dueMs = this.#parts.clock.now() + Math.min(afterMs, waitMsMax);
     if (dueMs >= logTask.dueMs || logTask.isPaused) return;
     logTask.dueMs = dueMs;

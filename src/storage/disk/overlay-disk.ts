@@ -95,8 +95,7 @@ export class OverlayDisk implements Disk {
 
   #put(path: string, content?: Content): void {
     const { directory, name } = placeOf(path);
-    const names = this.#known.get(directory) ?? new Map<string, Content | undefined>();
-    this.#known.set(directory, names.set(name, content));
+    this.#known.getOrInsert(directory, new Map()).set(name, content);
   }
 
   #drop(path: string): void {
