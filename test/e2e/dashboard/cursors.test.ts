@@ -1,31 +1,12 @@
 /** The dashboard in a real browser: changing cursors, and messages that need a setting. */
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { DashboardFixture } from "./fixture.js";
+import { withOneNode } from "./fixture.js";
+import type { DashboardFixture } from "./fixture.js";
 
-let cluster: TestCluster;
 let stage: DashboardFixture;
-showLogsOnFailure(() => cluster);
-
-beforeAll(async () => {
-  if (whyNoBrowser !== undefined) return;
-  cluster = new TestCluster();
-  const node = await cluster.prepare([]);
-  node.start();
-  stage = new DashboardFixture(await openBrowser(), node.httpUrl);
-});
-
-beforeEach((context) => skipWithout(context, "browser", whyNoBrowser));
-
-afterAll(async () => {
-  await stage?.browser.close();
-  await cluster?.close();
-});
+withOneNode((made) => (stage = made));
 
 test("a cursor is found in the list of all, moved to a time, and deleted", async () => {
   const { page } = stage;

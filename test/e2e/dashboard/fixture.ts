@@ -3,11 +3,15 @@
  * and check what the page has done.
  */
 import type { Locator, Page } from "playwright-core";
-import { expect, onTestFinished } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished } from "vitest";
 
+import { openBrowser, whyNoBrowser } from "../../support/browser.js";
 import type { Browser } from "../../support/browser.js";
+import { TestCluster } from "../../support/cluster/harness.js";
 import { ask } from "../../support/cluster/http-client.js";
 import { until } from "../../support/cluster/poll.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { skipWithout } from "../../support/needs.js";
 
 /** A text that would run a script or change the page if it became markup. */
 export const hostile = `</code><script>document.title="owned"</script><img src=x onerror="document.title='owned'"> \u202egnp.exe`;
@@ -50,6 +54,27 @@ const watchMoves = `async (view) => {
   window.fetch = send;
   return [...moved];
 }`;
+
+/** Gives a file's tests one node and one browser, or skips them if there is no browser. */
+export function withOneNode(prepare: (stage: DashboardFixture) => unknown): void {
+  let cluster: TestCluster;
+  let browser: Browser | undefined;
+  showLogsOnFailure(() => cluster);
+  beforeAll(async () => {
+    if (whyNoBrowser !== undefined) return;
+    cluster = new TestCluster();
+    const node = await cluster.prepare([]);
+    node.start();
+    browser = await openBrowser();
+    await browser.page.emulateMedia({ reducedMotion: "reduce" });
+    await prepare(new DashboardFixture(browser, node.httpUrl));
+  });
+  beforeEach((context) => skipWithout(context, "browser", whyNoBrowser));
+  afterAll(async () => {
+    await browser?.close();
+    await cluster?.close();
+  });
+}
 
 export class DashboardFixture {
   readonly browser: Browser;

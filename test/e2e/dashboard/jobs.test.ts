@@ -1,34 +1,16 @@
 /** The dashboard in a real browser: the jobs of a record or a key, schedules, and time zones. */
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 import { HttpClient } from "../../../src/client/http.js";
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
 import { contrastFaults } from "./contrast.js";
-import { DashboardFixture, hostile, hostileShown } from "./fixture.js";
+import { hostile, hostileShown, withOneNode } from "./fixture.js";
+import type { DashboardFixture } from "./fixture.js";
 
-let cluster: TestCluster;
 let stage: DashboardFixture;
-showLogsOnFailure(() => cluster);
-
-beforeAll(async () => {
-  if (whyNoBrowser !== undefined) return;
-  cluster = new TestCluster();
-  const node = await cluster.prepare([]);
-  node.start();
-  stage = new DashboardFixture(await openBrowser(), node.httpUrl);
-  await stage.page.emulateMedia({ reducedMotion: "reduce" });
+withOneNode(async (made) => {
+  stage = made;
   const session = await stage.page.context().newCDPSession(stage.page);
   await session.send("Emulation.setTimezoneOverride", { timezoneId: "America/St_Johns" });
-});
-
-beforeEach((context) => skipWithout(context, "browser", whyNoBrowser));
-
-afterAll(async () => {
-  await stage?.browser.close();
-  await cluster?.close();
 });
 
 async function expectSound(): Promise<void> {
@@ -76,7 +58,7 @@ test("a filter by key limits the lists and the buttons for all jobs", async () =
 });
 
 test("one tenant's jobs are listed, retried and dropped, and fit 1280 px", async () => {
-  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  const client = new HttpClient({ servers: [stage.url] });
   onTestFinished(async () => client.close());
   const queue = client.log("hooks", { create: true }).queue("q", { attempts: 1 });
   const tenants = ["acme", "acme", "globex", "initech", "umbrella"];
@@ -174,7 +156,7 @@ test("schedules are created and changed, and keep what wasn't edited", async () 
 });
 
 test("a queue shows priorities, progress and finished jobs", async () => {
-  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  const client = new HttpClient({ servers: [stage.url] });
   onTestFinished(async () => client.close());
   const queue = client.log("ranked", { create: true }).queue("q", { priorities: true });
   await queue.addBatch([{ data: "slow", priority: "lowest" }, { data: "quick" }]);
@@ -188,7 +170,7 @@ test("a queue shows priorities, progress and finished jobs", async () => {
 });
 
 test("tells what happened to a job, and retries dead ones by their error", async () => {
-  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  const client = new HttpClient({ servers: [stage.url] });
   onTestFinished(async () => client.close());
   const log = client.log<string>("told", { create: true, json: true });
   const results = client.log<string>("answers", { create: { keys: true }, json: true });
@@ -236,7 +218,7 @@ test("tells what happened to a job, and retries dead ones by their error", async
 });
 
 test("says if its plots lack events, adds a job, and turns events off", async () => {
-  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  const client = new HttpClient({ servers: [stage.url] });
   onTestFinished(async () => client.close());
   const events = client.log("busy-events", { create: { keys: true } });
   const log = client.log("busy", { create: true });
@@ -291,7 +273,7 @@ test.each([true, false])(
 );
 
 test("a strict queue shows which job blocks which, and is rewound", async () => {
-  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  const client = new HttpClient({ servers: [stage.url] });
   onTestFinished(async () => client.close());
   const queue = client.log("sales", { create: true }).queue("q", { order: "strict", attempts: 1 });
   await queue.addBatch(["a", "b", "c"].map((data) => ({ data, key: "order-1" })));

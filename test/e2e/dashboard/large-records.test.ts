@@ -1,30 +1,11 @@
 /** The dashboard in a real browser: no record freezes the tab, whatever its shape. */
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { DashboardFixture } from "./fixture.js";
+import { withOneNode } from "./fixture.js";
+import type { DashboardFixture } from "./fixture.js";
 
-let cluster: TestCluster;
 let stage: DashboardFixture;
-showLogsOnFailure(() => cluster);
-
-beforeAll(async () => {
-  if (whyNoBrowser !== undefined) return;
-  cluster = new TestCluster();
-  const node = await cluster.prepare([]);
-  node.start();
-  stage = new DashboardFixture(await openBrowser(), node.httpUrl);
-});
-
-beforeEach((context) => skipWithout(context, "browser", whyNoBrowser));
-
-afterAll(async () => {
-  await stage?.browser.close();
-  await cluster?.close();
-});
+withOneNode((made) => (stage = made));
 
 /** A record takes under a second. The bound is generous, and counts only the page's own work. */
 const secondsMax = 4;

@@ -1,35 +1,15 @@
 /** The dashboard in a real browser: compaction, erasure, and records around holes. */
 import { readFileSync } from "node:fs";
 
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
 import { contrastFaults } from "./contrast.js";
-import { DashboardFixture, hostile, hostileShown } from "./fixture.js";
+import { hostile, hostileShown, withOneNode } from "./fixture.js";
+import type { DashboardFixture } from "./fixture.js";
 
-let cluster: TestCluster;
 let stage: DashboardFixture;
-showLogsOnFailure(() => cluster);
-
-beforeAll(async () => {
-  if (whyNoBrowser !== undefined) return;
-  cluster = new TestCluster();
-  const node = await cluster.prepare([]);
-  node.start();
-  stage = new DashboardFixture(await openBrowser(), node.httpUrl);
-  await stage.page.emulateMedia({ reducedMotion: "reduce" });
-});
-
-beforeEach((context) => skipWithout(context, "browser", whyNoBrowser));
-
-afterAll(async () => {
-  await stage?.browser.close();
-  await cluster?.close();
-});
+withOneNode((made) => (stage = made));
 
 async function append(log: string, keys: readonly string[]): Promise<void> {
   const [messages, each] = [keys.map(() => "value"), keys.map((key) => ({ key }))];
