@@ -100,13 +100,6 @@ function unknownOr(value: number | null): VNode {
   return <span class="note">unknown</span>;
 }
 
-/** A leader counts from 0 until a member answers it. That says nothing about the member's log. */
-function asKnown(member: MemberStatus): MemberStatus {
-  return !member.alive && member.matchIndex === 0
-    ? { ...member, matchIndex: null, lag: null }
-    : member;
-}
-
 const columns: readonly Column<MemberStatus>[] = [
   {
     title: "Role",
@@ -167,9 +160,7 @@ function Members({ status }: OfCluster): VNode {
       <Table
         title="Members"
         columns={[{ title: "Member", cell: nameOf }, ...columns]}
-        rows={members
-          .map(asKnown)
-          .toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }))}
+        rows={members.toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }))}
         idOf={({ id }) => id}
         empty="This node doesn't belong to a cluster yet."
       />

@@ -481,6 +481,7 @@ function waitsForStandby({ cleaning }: ExplainFacts): string {
 function explainLearner(facts: ExplainFacts, learner: MemberStatus): Finding {
   const { votersMax, raft, status } = facts;
   const { id, name, lag } = learner;
+  const behind = lag === null ? "" : `is ${countedEntries(lag)} behind, or `;
   const promotion = `proglog members promote ${argumentFor(learner, status)}`;
   const { length } = raft.configuration.voters;
   const silent = status.members.find(({ voter, alive }) => voter && !alive);
@@ -499,7 +500,7 @@ function explainLearner(facts: ExplainFacts, learner: MemberStatus): Finding {
         "Nothing to do: it serves reads. To make it a voter, set a higher --voters on all nodes.",
     ],
     "not-caught-up": [
-      `it hasn't caught up: it is ${countedEntries(lag ?? 0)} behind, or doesn't answer`,
+      `it hasn't caught up: it ${behind}doesn't answer`,
       "Wait, or look at the other findings about it.",
     ],
     "odd-number-kept": [

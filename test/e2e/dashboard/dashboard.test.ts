@@ -473,13 +473,7 @@ describe("the page of the cluster", () => {
       ...{ ...status, source: "local", endOffset: most, term: most },
       node: { ...status.node, name },
       leader: { ...status.leader, ...named },
-      members: status.members.map((member) => ({
-        ...member,
-        ...named,
-        lag: most,
-        matchIndex: 1,
-        alive: false,
-      })),
+      members: status.members.map((member) => ({ ...member, ...named, lag: most, alive: false })),
     }));
     await stage.open("cluster");
     await stage.shows("#members", /As only n{63}[^]*9007199254740991/);

@@ -51,3 +51,14 @@ test("explain doesn't advise to wait until it has caught up", async () => {
   const explanation = { ...own, node: member, findings: [wait] };
   expect(combineExplanations(own, [{ member, explanation }]).findings).toEqual(own.findings);
 });
+
+test("the progress of a silent member is unknown until it has answered this leader", () => {
+  const { cluster, matched, contacts } = withOldDisk();
+  const progress = () => cluster.localStatus().members.map((one) => [one.matchIndex, one.lag])[2];
+  matched.set("c", 0);
+  expect(progress()?.[0]).toBe(0);
+  contacts.delete("c");
+  expect(progress()).toEqual([null, null]);
+  matched.set("c", 1);
+  expect(progress()?.[0]).toBe(1);
+});
