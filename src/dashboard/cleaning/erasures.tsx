@@ -7,9 +7,8 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 
-import type { LogDescription } from "../../common/api/log-description.js";
 import { removalDefaults } from "../../common/api/cleaning/removal.js";
-import type { Erasure, ErasuresPage } from "../../common/api/cleaning/removal.js";
+import type { Erasure } from "../../common/api/cleaning/removal.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { Action } from "../components/actions.js";
 import { Card, Chip, LoadStatus, SettingsLink, Time } from "../components/basics.js";
@@ -18,8 +17,8 @@ import type { Column } from "../components/table.js";
 import { pathOf } from "../data/address.js";
 import type { Tone } from "../data/cluster-health.js";
 import { count, counted } from "../data/format.js";
+import { erasuresOf } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
-import type { Round } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
 import { exactDuration } from "../data/settings.js";
@@ -59,7 +58,7 @@ const columns: readonly Column<Erasure>[] = [
 /** The card that starts an erasure, and the list. */
 export function Erasures(props: OfTopic): VNode {
   const { log, refusal } = props;
-  const polled = usePoll(log.name, async (round) => allErasures(round, log), {
+  const polled = usePoll(log.name, async (round) => erasuresOf(round, log), {
     isPaused: refusal !== undefined,
   });
   const open = `${counted(log.erasing ?? 0, "erasure")} under way.`;
@@ -79,17 +78,6 @@ export function Erasures(props: OfTopic): VNode {
       />
     </>
   );
-}
-
-async function allErasures(round: Round, { name, id }: LogDescription): Promise<Erasure[]> {
-  const all: Erasure[] = [];
-  for (let from: number | null = 0; from !== null;) {
-    const path = pathOf(["logs", name, "erasures"], { logId: id, from, isPassive: "true" });
-    const page: ErasuresPage = await round.json(path);
-    all.push(...page.erasures);
-    from = page.next;
-  }
-  return all;
 }
 
 function Erase({ log, partitions, refusal }: OfTopic): VNode {

@@ -10,9 +10,9 @@ import type { LogDescription } from "../../common/api/log-description.js";
 import { mayHaveHoles } from "../../common/api/record-count.js";
 import { address, linkWith } from "../data/address.js";
 import { count, counted, fullTime, size } from "../data/format.js";
-import { neighboursOf, recordsPath, rereadIn } from "../data/logs.js";
+import { neighboursOf, recordAt, recordsPath, rereadIn } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
-import { cut, formatted, hexDump, hexOfBase64, recordOf, visible } from "../data/record-text.js";
+import { cut, formatted, hexDump, hexOfBase64, visible } from "../data/record-text.js";
 import type { Header, ShownRecord } from "../data/record-text.js";
 import { followWithToken } from "../data/requests.js";
 import { Card, Chip, Facts, LoadStatus, Step, Time } from "./basics.js";
@@ -79,7 +79,7 @@ export function RecordCard(props: {
 }): VNode {
   const { log, offset } = props;
   const path = recordsPath(log, { offset });
-  const read = usePoll(path, async (round) => recordOf(await round.text(path)), rereadIn(log));
+  const read = usePoll(path, recordAt(log, path), rereadIn(log));
   const around = usePoll(path, neighboursOf(log, offset), {
     everyMs: Infinity,
     isPaused: !mayHaveHoles(log),

@@ -8,12 +8,12 @@ import { webClock } from "../../client/core/web-system.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { mayHaveHoles, startOfLast } from "../../common/api/record-count.js";
 import type { Offsets } from "../../common/api/record-count.js";
-import { erasesKey } from "../../common/api/cleaning/removal.js";
+import type { Erasure, ErasuresPage } from "../../common/api/cleaning/removal.js";
 import { pathOf } from "./address.js";
 import type { Parameters } from "./address.js";
 import type { RatedLog } from "./concerns.js";
 import type { Load, PollInterval, Round } from "./poll.js";
-import { pageOf } from "./record-text.js";
+import { pageOf, recordOf, withoutErased } from "./record-text.js";
 import type { RecordPage, ShownRecord } from "./record-text.js";
 import { Problem } from "./requests.js";
 import { rateOf, sumOf, withPoint } from "./samples.js";
@@ -23,6 +23,10 @@ import type { Point } from "./samples.js";
 const pageRecords = 50;
 /** How many of the newest records are shown. */
 const newestMax = 100;
+/** How many tombstones a round reads. */
+const tombstonesMax = 20;
+/** In the pause between two checks for erased records, a request counts as this many bytes. */
+export const requestBytes = 6000;
 
 /** Logs, and the history of their total rate. */
 export interface RatedLogs {
@@ -130,12 +134,52 @@ export function neighboursOf(log: LogDescription, offset: number): Load<[number,
   };
 }
 
-/** An open page must not keep showing what has been erased. */
-function withoutErased(records: readonly ShownRecord[]): ShownRecord[] {
-  const tombstones = records.filter(erasesKey);
-  const erases = (tombstone: ShownRecord, { offset, key, keyBytes }: ShownRecord): boolean =>
-    offset < tombstone.offset && key === tombstone.key && keyBytes === tombstone.keyBytes;
-  return records.filter((record) => !tombstones.some((tombstone) => erases(tombstone, record)));
+/** The erasures of a log, from an offset on. Asking for them doesn't hurry them. */
+export async function erasuresOf(round: Round, log: LogDescription, start = 0): Promise<Erasure[]> {
+  const all: Erasure[] = [];
+  for (let from: number | null = start; from !== null;) {
+    const path = pathOf(["logs", log.name, "erasures"], { logId: log.id, from, isPassive: "true" });
+    const page: ErasuresPage = await round.json(path);
+    all.push(...page.erasures);
+    from = page.next;
+  }
+  return all;
+}
+
+/**
+ * The tombstones of the newest pending erasures after an offset. The node may serve their records
+ * for minutes. Without a leader or the `admin` permission, the page has to wait for that to end.
+ */
+export async function tombstonesAfter(
+  round: Round,
+  log: LogDescription,
+  offset: number,
+): Promise<ShownRecord[]> {
+  const found: ShownRecord[] = [];
+  if (log.erasing === undefined) return found;
+  try {
+    const rights = await round.json<{ adminReason?: unknown }>(
+      pathOf(["logs", log.name, "rights"]),
+    );
+    const all = rights.adminReason == null ? await erasuresOf(round, log, offset) : [];
+    for (const { offset } of all.filter(({ state }) => state === "pending").slice(-tombstonesMax)) {
+      round.bytes += requestBytes;
+      found.push(recordOf(await round.text(recordsPath(log, { offset }))));
+    }
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+  }
+  return found;
+}
+
+/** One record, which counts as removed as soon as its key is erased. */
+export function recordAt(log: LogDescription, path: string): Load<ShownRecord> {
+  return async (round) => {
+    const record = recordOf(await round.text(path));
+    const { offset, timestamp } = record;
+    const [kept] = withoutErased([record], await tombstonesAfter(round, log, offset));
+    return kept ?? { offset, timestamp, message: "", form: "null", isRemoved: true };
+  };
 }
 
 const endOf = ({ endOffset = 0 }: RecordPage, end = Infinity): number => Math.min(end, endOffset);
@@ -143,13 +187,18 @@ const endOf = ({ endOffset = 0 }: RecordPage, end = Infinity): number => Math.mi
 /** One page. `from` is what the node accepts, or `before:OFFSET` for the page that ends there. */
 export function pageFrom(log: LogDescription, from: string, key: string): Load<RecordPage> {
   const end = Number(/^before:(\d+)$/.exec(from)?.[1]);
-  return async (round) => {
+  const load = async (round: Round): Promise<RecordPage> => {
     if (Number.isNaN(end)) return readPage(round, log, { from, key, limit: pageRecords });
     const read = async (limit: number): Promise<RecordPage> =>
       readPage(round, log, { from: Math.max(0, end - limit), key, limit });
     const further = key === "" ? stretchReader(round, log) : undefined;
     const count = Math.max(1, Math.min(pageRecords, end - log.startOffset));
     return readLast({ read, further, end }, count);
+  };
+  return async (round) => {
+    const page = await load(round);
+    const tombstones = await tombstonesAfter(round, log, page.records[0]?.offset ?? log.endOffset);
+    return { ...page, records: withoutErased(page.records, tombstones) };
   };
 }
 

@@ -94,19 +94,20 @@ export interface PollInterval {
   readonly isPaused?: boolean;
 }
 
-/** Polls while the component is shown. If `key` changes, the old data are dropped. */
+/** Polls with the newest `load` while the component is shown. If `key` changes, the old data are dropped. */
 export function usePoll<Value>(
   key: string,
   load: Load<Value>,
   interval: PollInterval = {},
 ): Polled<Value> {
   const [, draw] = useState({});
-  const held = useRef<{ key: string; polled: Polled<Value> }>({ key, polled: {} });
-  if (held.current.key !== key) held.current = { key, polled: {} };
-  const state = held.current;
+  const held = useRef({ key, load, polled: {} as Polled<Value> });
+  if (held.current.key !== key) held.current = { key, load, polled: {} };
+  const state = Object.assign(held.current, { load });
   useEffect(() => {
     if (interval.isPaused === true) return undefined;
-    return poll(load, interval, state.polled, (polled) => {
+    const newest: Load<Value> = async (round, before) => state.load(round, before);
+    return poll(newest, interval, state.polled, (polled) => {
       state.polled = polled;
       draw({});
     });

@@ -5,6 +5,7 @@
  * that change the direction of the following text, are shown as escapes, unless ordinary text needs
  * them. JSON stays as it was posted, because JSON.parse would round its numbers.
  */
+import { erasesKey } from "../../common/api/cleaning/removal.js";
 import { parseJson } from "../../common/text/parse-json.js";
 
 /** A header. Only Kafka's producers can write bytes or null, or repeat a name. */
@@ -74,6 +75,14 @@ export function pageOf<Next = number>(text: string): RecordPage<Next> {
   const { messages, jobs, ...places } = parseJson(text) as Sent;
   const texts = messagesIn(text, 3);
   return { ...places, records: (messages ?? jobs ?? []).map((one, at) => shown(one, texts[at])) };
+}
+
+/** The records whose keys no tombstone among `later` has erased. */
+export function withoutErased(records: readonly ShownRecord[], later = records): ShownRecord[] {
+  const tombstones = later.filter(erasesKey);
+  const erases = (tombstone: ShownRecord, { offset, key, keyBytes }: ShownRecord): boolean =>
+    offset < tombstone.offset && key === tombstone.key && keyBytes === tombstone.keyBytes;
+  return records.filter((record) => !tombstones.some((tombstone) => erases(tombstone, record)));
 }
 
 function shown(record: SentRecord, json = ""): ShownRecord {
@@ -201,6 +210,8 @@ const ordinary = [
   String.raw`\r(?=\n)`,
   String.raw`\u200d(?<=\p{ExtPict}[\ufe0f\p{EMod}]?.)(?=\p{ExtPict})`,
   String.raw`[\u200c\u200d](?<=${letter}.)(?=${letter})`,
+  // Malayalam also has a joiner at the end of a word.
+  String.raw`\u0d4d\u200d`,
   // The flags of England, Scotland and Wales. Other tags could hide a whole text.
   String.raw`\u{1f3f4}\u{e0067}\u{e0062}[\u{e0061}-\u{e007a}]{3}\u{e007f}`,
 ];

@@ -8,7 +8,7 @@
 import { partitionOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { mayHaveHoles } from "../../common/api/record-count.js";
-import { pageOf, recordTextsIn } from "./record-text.js";
+import { pageOf, recordTextsIn, withoutErased } from "./record-text.js";
 import type { ShownRecord } from "./record-text.js";
 import { sumOf } from "./samples.js";
 
@@ -107,7 +107,7 @@ export class RecordSearch {
   }
 
   /**
-   * Drops the matches that the node no longer has, in each log that may have had an erasure since.
+   * Drops the matches that are erased or removed, in each log that may have had an erasure since.
    * Only records with a key can be erased.
    *
    * @param describe Fetches a log's current description.
@@ -115,19 +115,22 @@ export class RecordSearch {
   async dropErased(
     describe: (log: LogDescription) => Promise<LogDescription>,
     read: Read,
+    tombstonesAfter: (log: LogDescription, offset: number) => Promise<ShownRecord[]>,
   ): Promise<void> {
     const keyed = this.matches.filter(
       ({ record }) => (record.key ?? record.keyBytes) !== undefined,
     );
     for (const log of new Set(keyed.map((match) => match.log))) {
-      const { erasing, purgeCount } = await describe(log);
+      const current = await describe(log);
+      const { erasing, purgeCount } = current;
       if (erasing === undefined && purgeCount === this.#purgeCounts.get(log)) continue;
       const own = keyed.filter((match) => match.log === log);
       const gone = new Map(own.map((match) => [match.record.offset, match]));
+      const tombstones = await tombstonesAfter(current, own[0]?.record.offset ?? 0);
       for (const { start, end } of stretchesOf([...gone.keys()])) {
         for (let from = start; from < end;) {
           const { records, next } = pageOf(await this.#page({ log, from, to: end }, read));
-          for (const { offset } of records) gone.delete(offset);
+          for (const { offset } of withoutErased(records, tombstones)) gone.delete(offset);
           from = next ?? end;
         }
       }

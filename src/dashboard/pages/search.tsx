@@ -15,7 +15,7 @@ import { paged, Table } from "../components/table.js";
 import type { Column } from "../components/table.js";
 import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count, counted, fullTime, offsetOf, zoneName } from "../data/format.js";
-import { recordsPath, rereadMs } from "../data/logs.js";
+import { recordsPath, requestBytes, rereadMs, tombstonesAfter } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Round } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
@@ -23,9 +23,6 @@ import { problemOf, request } from "../data/requests.js";
 import type { Problem } from "../data/requests.js";
 import { RecordSearch } from "../data/search.js";
 import type { Criteria, Match } from "../data/search.js";
-
-/** In the pause between two checks for erased matches, a request counts as this many bytes. */
-const requestBytes = 6000;
 
 interface InLogs {
   /** One log, or all partitions of a topic. */
@@ -273,6 +270,7 @@ async function dropErased(search: RecordSearch, round: Round): Promise<void> {
       round.bytes += requestBytes;
       return round.text(recordsPath(log, parameters));
     },
+    async (log, offset) => tombstonesAfter(round, log, offset),
   );
 }
 

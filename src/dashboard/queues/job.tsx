@@ -20,10 +20,10 @@ import { isLoading } from "../components/stable-layout.js";
 import { paged, Table } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
 import { count, duration, fullTime, known } from "../data/format.js";
-import { rereadMs } from "../data/logs.js";
+import { recordAt, rereadMs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Load, Polled } from "../data/poll.js";
-import { recordOf, visible } from "../data/record-text.js";
+import { visible } from "../data/record-text.js";
 import { AddJob } from "./job-form.js";
 import { JobResult } from "./job-result.js";
 import { Blocking, Buttons, jobPath, LastError } from "./jobs.js";
@@ -76,9 +76,7 @@ function Job(props: {
   const status = usePoll(path, async (round) => round.json<JobStatus>(path));
   const recordPath = pathOf(["logs", log.name, "data"], { id: log.id, offset });
   // It's read again, because an open page must not keep showing what has been erased.
-  const read = usePoll(recordPath, async (round) => recordOf(await round.text(recordPath)), {
-    everyMs: rereadMs,
-  });
+  const read = usePoll(recordPath, recordAt(log, recordPath), { everyMs: rereadMs });
   const [job, record] = [status.value, read.value];
   const history = useHistory(queue, offset, job);
   const { state, outcome = "unknown" } = job ?? {};

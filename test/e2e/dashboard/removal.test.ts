@@ -1,7 +1,7 @@
 /** The dashboard in a real browser: compaction, erasure, and records around holes. */
 import { readFileSync } from "node:fs";
 
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 import { until } from "../../support/cluster/poll.js";
 import { contrastFaults } from "./contrast.js";
@@ -121,6 +121,32 @@ test.each([
   await stage.send("POST", `logs/${log}/erasures`, { key: "ann" });
   await stage.shows("main", /^(?![^]*Main Street)/);
   await stage.shows(place, /removed|at sea/);
+});
+
+test("an erased record leaves open views while the node still has it", async () => {
+  const { page } = stage;
+  await makePeople("slow");
+  // The eraser is too quick in a small log, so the page keeps getting the first answers.
+  const answers = new Map<string, string>();
+  await page.route(/slow\/data\?(?!.*offset=2)/, async (route) => {
+    const { searchParams } = new URL(route.request().url());
+    const kind = ["offset", "contains", "from"].find((name) => searchParams.has(name)) ?? "";
+    const body = answers.get(kind) ?? (await (await route.fetch()).text());
+    answers.set(kind, body);
+    await route.fulfill({ body });
+  });
+  onTestFinished(async () => page.unrouteAll({ behavior: "ignoreErrors" }));
+  await stage.open("logs/slow?from=0");
+  await stage.shows("#records", /Main Street/);
+  await stage.visit("logs/slow?tab=search&contains=lives&record=0");
+  await stage.shows("#record", /Main Street/);
+  await stage.shows("#matches", /Main Street/);
+  await stage.send("POST", "logs/slow/erasures", { key: "ann" });
+  await stage.shows("main", /^(?![^]*Main Street)[^]*at sea/);
+  await stage.visit("logs/slow?from=0");
+  await stage.shows("#records", /^(?![^]*Main Street)[^]*at sea/);
+  await stage.visit("logs/slow/queues/letters/jobs/0");
+  await stage.shows("#value", /removed/);
 });
 
 test("a download leaves out a record that was erased before the page has noticed", async () => {

@@ -70,17 +70,18 @@ test("drops erased matches, and reads only around them, and only after an erasur
       .map((offset) => ({ offset, key: "k", message: "a", timestamp }));
     return JSON.stringify({ messages, from, next: to, to });
   };
+  const none = async () => [];
   const search = new RecordSearch([log], criteria, read);
   await search.run(signal, () => undefined);
   asked.length = 0;
-  await search.dropErased(async () => log, read);
+  await search.dropErased(async () => log, read, none);
   expect(asked).toEqual([]);
   offsets = [2, 20_000];
-  await search.dropErased(async () => ({ ...log, erasing: 1 }), read);
+  await search.dropErased(async () => ({ ...log, erasing: 1 }), read, none);
   expect(asked.flat()).toEqual([1, 3, 20_000, 20_001]);
   expect([search.matchCount, search.lines().length]).toEqual([2, 2]);
   // This erasure has begun and ended between two checks.
   offsets = [2];
-  await search.dropErased(async () => ({ ...log, purgeCount: 1 }), read);
+  await search.dropErased(async () => ({ ...log, purgeCount: 1 }), read, none);
   expect(search.matches.map(({ record }) => record.offset)).toEqual([2]);
 });

@@ -13,6 +13,7 @@ test.each([
   "🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}",
   persian,
   "क्\u200dष",
+  "അവന്\u200d വന്നു",
 ])("%s stays as it is", (text) => {
   expect(visible(text)).toBe(text);
 });
