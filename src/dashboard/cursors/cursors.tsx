@@ -12,13 +12,13 @@ import { PartitionNotice } from "../kafka/partition.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
-import { readerConcerns, stuckConsumers } from "../data/concerns.js";
-import type { RatedLog } from "../data/concerns.js";
+import { readerConcerns, stuckConsumers, watched } from "../data/concerns.js";
+import type { RatedLog, WatchedCursor } from "../data/concerns.js";
 import { count, counted, zoneName } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
-import type { Polled } from "../data/poll.js";
+import type { Polled, PollInterval, Round } from "../data/poll.js";
 import { pageOf, visible } from "../data/record-text.js";
-import { request, requestChange, unsent } from "../data/requests.js";
+import { request, requestChange, serverNow, unsent } from "../data/requests.js";
 
 const openConsumersMax = 5;
 
@@ -28,11 +28,9 @@ interface InLog {
 }
 
 /** The table of cursors. */
-export function CursorList(
-  props: InLog & { readonly cursors: Polled<CursorDescription[]> },
-): VNode {
+export function CursorList(props: InLog & { readonly cursors: Polled<WatchedCursor[]> }): VNode {
   const { log, cursors } = props;
-  const columns: Column<CursorDescription>[] = [
+  const columns: Column<WatchedCursor>[] = [
     { title: "Name", cell: (one) => <Name {...one} />, rank: ({ name, group }) => group ?? name },
     {
       title: "Status",
@@ -48,7 +46,7 @@ export function CursorList(
       rank: ({ offset }) => offset,
     },
     { title: "Lag", kind: "number", cell: (one) => <Lag {...one} />, rank: ({ lag }) => lag },
-    { title: "Holder", cell: (one) => <Holders {...one} /> },
+    { title: "Holder", kind: "long", cell: (one) => <Holders {...one} /> },
     { title: "Last moved", kind: "long", cell: ({ movedAt }) => <Time at={movedAt} /> },
     {
       title: "Actions",
@@ -78,11 +76,14 @@ export function CursorList(
   );
 }
 
-/** Polls the cursors of all logs. */
-export function useAllCursors(): Polled<CursorDescription[]> {
-  return usePoll("cursors", async (round) =>
-    round.list<CursorDescription>(["cursors"], { withLagMs: "true" }),
-  );
+/** Polls the cursors of one log, or else of all. */
+export function useCursors(log?: string, interval?: PollInterval): Polled<WatchedCursor[]> {
+  const path = log === undefined ? ["cursors"] : ["logs", log, "cursors"];
+  const load = async (round: Round): Promise<WatchedCursor[]> => {
+    const cursors = await round.list<CursorDescription>(path, { withLagMs: "true" });
+    return cursors.map((cursor) => watched(cursor, serverNow()));
+  };
+  return usePoll(pathOf(path), load, interval);
 }
 
 /** The names of a cursor's consumers, for a filter. */
@@ -91,7 +92,7 @@ export function holdersOf({ holder, consumers = [] }: CursorDescription): string
 }
 
 /** Who reads with a cursor. */
-export function Holders(cursor: CursorDescription): VNode {
+export function Holders(cursor: WatchedCursor): VNode {
   const { holder, consumers } = cursor;
   if (consumers === undefined) return <>{visible(holder ?? "–")}</>;
   const stuck = stuckConsumers(cursor);

@@ -17,12 +17,23 @@ import type { Tone } from "./cluster-health.js";
 import { counted, duration } from "./format.js";
 import { sumOf } from "./samples.js";
 
-/** A reader needs attention if a record has waited this long for it, however few others wait. */
+/** A reader needs attention if it has stalled for this long, however few records wait. */
 const lagWarnedMs = 60_000;
 /** A consumer of a group needs it sooner, if the other consumers have got further. */
 const stuckWarnedMs = 10_000;
 
-type Reader = Pick<CursorDescription, "lag" | "lagMs" | "deleted" | "consumers">;
+interface Reader extends Pick<CursorDescription, "lag" | "lagMs" | "deleted" | "consumers"> {
+  /** For how long it has stood still before an unread record. */
+  readonly stalledMs?: number;
+}
+
+/** A cursor with what the rules need to know about it. */
+export type WatchedCursor = CursorDescription & Reader;
+
+/** A cursor that is new or catches up has old records before it too, but isn't stalled. */
+export function watched(cursor: CursorDescription, nowMs: number): WatchedCursor {
+  return { ...cursor, stalledMs: Math.min(cursor.lagMs ?? 0, nowMs - Date.parse(cursor.movedAt)) };
+}
 
 /** Something that needs attention. */
 export interface Concern {
@@ -79,13 +90,13 @@ export function readerConcerns(reader: Reader, rate: number | null): Concern[] {
 }
 
 function isLate(reader: Reader): boolean {
-  return (reader.lagMs ?? 0) >= lagWarnedMs || stuckConsumers(reader).length > 0;
+  return (reader.stalledMs ?? 0) >= lagWarnedMs || stuckConsumers(reader).length > 0;
 }
 
 /** The consumers that hold a group back. The group's oldest unread record is theirs. */
-export function stuckConsumers({ lag, lagMs = 0, consumers = [] }: Reader): CursorConsumer[] {
+export function stuckConsumers({ lag, stalledMs = 0, consumers = [] }: Reader): CursorConsumer[] {
   const last = consumers.filter((one) => one.lag >= lag);
-  return lagMs >= (last.length < consumers.length ? stuckWarnedMs : lagWarnedMs) ? last : [];
+  return stalledMs >= (last.length < consumers.length ? stuckWarnedMs : lagWarnedMs) ? last : [];
 }
 
 /** Higher for what is more serious; 0 if nothing needs attention. */
@@ -104,16 +115,23 @@ export function topicRates(logs: readonly RatedLog[]): ReadonlyMap<string, numbe
 /** Adds the age of its oldest unread record to each of Kafka's groups. Their cursors have it. */
 export function withLagMs<Group extends GroupSummary>(
   groups: readonly Group[],
-  cursors: readonly CursorDescription[] = [],
+  cursors: readonly WatchedCursor[] = [],
 ): (Group & Reader)[] {
   const late = grouped(
     cursors.filter((one) => one.group !== undefined && one.lagMs !== undefined),
     ({ group = "" }) => group,
   );
   return groups.map((group) => {
-    const ages = late.get(group.name)?.map(({ lagMs = 0 }) => lagMs);
-    return ages === undefined ? group : { ...group, lagMs: Math.max(...ages) };
+    const own = late.get(group.name);
+    return own === undefined ? group : { ...group, ...longestOf(own) };
   });
+}
+
+function longestOf(readers: readonly Reader[]): { lagMs: number; stalledMs: number } {
+  return {
+    lagMs: Math.max(...readers.map(({ lagMs = 0 }) => lagMs)),
+    stalledMs: Math.max(...readers.map(({ stalledMs = 0 }) => stalledMs)),
+  };
 }
 
 /** What needs attention in a group, once for all its partitions. */
@@ -133,7 +151,7 @@ export const partialConcern: Concern = { tone: "warn", text: "Queue misses parti
 /** Joins the logs with their cursors and queues. A topic becomes one row. */
 export function logRows(
   logs: readonly RatedLog[],
-  cursors: readonly CursorDescription[] | undefined,
+  cursors: readonly WatchedCursor[] | undefined,
   queues: readonly QueueStatus[] | undefined,
 ): LogRow[] {
   const cursorsOf = grouped(cursors ?? [], ({ log }) => topicOf(log));
@@ -163,11 +181,11 @@ export function logRows(
 }
 
 /** The cursors that have one name in several partitions are one reader. */
-function slowestOf(cursors: readonly CursorDescription[]): CursorDescription | undefined {
+function slowestOf(cursors: readonly WatchedCursor[]): WatchedCursor | undefined {
   const readers = Array.from(grouped(cursors, ({ name }) => name).values(), (alike) => ({
     ...alike[0],
     lag: sumOf(alike, ({ lag }) => lag),
-    lagMs: Math.max(...alike.map(({ lagMs = 0 }) => lagMs)),
+    ...longestOf(alike),
     deleted: sumOf(alike, ({ deleted = 0 }) => deleted),
   }));
   return readers.sort(

@@ -26,7 +26,7 @@ import {
 } from "../components/basics.js";
 import { List, Table } from "../components/table.js";
 import type { Column } from "../components/table.js";
-import { useAllCursors } from "../cursors/cursors.js";
+import { useCursors } from "../cursors/cursors.js";
 import { address, linkTo } from "../data/address.js";
 import { groupConcerns, topicRates, withLagMs } from "../data/concerns.js";
 import type { RatedLog } from "../data/concerns.js";
@@ -50,7 +50,7 @@ export function GroupPage(props: {
   const path = groupPath(props.name);
   const polled = usePoll(path, async (round) => round.json<GroupDescription>(path));
   const isGone = polled.problem?.code === "unknown-cursor";
-  const cursors = useAllCursors();
+  const cursors = useCursors();
   const [group] = withLagMs(isGone || !polled.value ? [] : [polled.value], cursors.value);
   return (
     <>

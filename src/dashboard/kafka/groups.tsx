@@ -10,7 +10,7 @@ import { Chip, Concerns, Heading, Lag, LoadStatus } from "../components/basics.j
 import { isLoading } from "../components/stable-layout.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
-import { Holders, holdersOf, useAllCursors } from "../cursors/cursors.js";
+import { Holders, holdersOf, useCursors } from "../cursors/cursors.js";
 import { linkTo } from "../data/address.js";
 import {
   groupConcerns,
@@ -19,7 +19,7 @@ import {
   topicRates,
   withLagMs,
 } from "../data/concerns.js";
-import type { Concern, RatedLog } from "../data/concerns.js";
+import type { Concern, RatedLog, WatchedCursor } from "../data/concerns.js";
 import { count, counted } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
@@ -78,7 +78,7 @@ function groupRow(group: GroupSummary, rates: ReadonlyMap<string, number>): Row 
   };
 }
 
-function cursorRow(cursor: CursorDescription, rate: number | null): Row {
+function cursorRow(cursor: WatchedCursor, rate: number | null): Row {
   const { log } = cursor;
   return {
     ...cursor,
@@ -121,7 +121,7 @@ export function GroupList(props: {
   readonly hasCursors?: boolean;
 }): VNode {
   const { groups, logs, hasCursors = false } = props;
-  const cursors = useAllCursors();
+  const cursors = useCursors();
   const [ofTopics, ofLogs] = [topicRates(logs), new Map(logs.map((log) => [log.name, log.rate]))];
   const own = cursors.value?.filter(({ group, consumers }) => consumers ?? group === undefined);
   const rows = [

@@ -6,7 +6,7 @@
 import type { VNode } from "preact";
 
 import { topicOf } from "../../common/api/log-description.js";
-import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
+import type { LogDescription } from "../../common/api/log-description.js";
 import { mayHaveHoles } from "../../common/api/record-count.js";
 import { Refusal, useRefusal } from "../components/actions.js";
 import { Facts, Heading, LoadStatus, Tabs } from "../components/basics.js";
@@ -19,7 +19,7 @@ import { rated } from "../data/logs.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import { AppendForm } from "./append.js";
-import { CursorList } from "../cursors/cursors.js";
+import { CursorList, useCursors } from "../cursors/cursors.js";
 import { Keys } from "../keys/keys.js";
 import { LogSettings } from "./log-settings.js";
 import { CreateQueue } from "../queues/settings.js";
@@ -86,9 +86,7 @@ function Indexing({ log }: { readonly log: LogDescription }): VNode | null {
 function Parts(props: { readonly log: RatedLog; readonly refusal: string | undefined }): VNode {
   const { log } = props;
   const { name, startOffset, endOffset } = log;
-  const cursors = usePoll(name, async (round) =>
-    round.list<CursorDescription>(["logs", name, "cursors"], { withLagMs: "true" }),
-  );
+  const cursors = useCursors(name);
   const queues = useQueues(name);
   const named = address.value.query.tab;
   const tab =

@@ -12,13 +12,13 @@ import { BucketFindings } from "../bucket/bucket.js";
 import { Plot } from "../components/plot.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
+import { useCursors } from "../cursors/cursors.js";
 import { linkTo } from "../data/address.js";
 import { healthOf } from "../data/cluster-health.js";
 import { logRows, severityOf } from "../data/concerns.js";
 import type { LogRow } from "../data/concerns.js";
 import { count, counted, known, recordCount, recordsTitle, short, size } from "../data/format.js";
 import type { RatedLogs } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
@@ -84,13 +84,7 @@ export function Overview({
   readonly status: ClusterStatus | undefined;
 }): VNode {
   // The cursors wait for the logs, so that they don't delay the first rows.
-  const cursors = usePoll(
-    "cursors",
-    async (round) => round.list<CursorDescription>(["cursors"], { withLagMs: "true" }),
-    {
-      isPaused: logs.value === undefined,
-    },
-  );
+  const cursors = useCursors(undefined, { isPaused: logs.value === undefined });
   const queues = useQueues();
   const rows = useMemo(
     () => logs.value && logRows(logs.value.logs, cursors.value, queues.value),

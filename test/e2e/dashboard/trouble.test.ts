@@ -25,7 +25,11 @@ test("the consumer that holds its group back is marked, and so is its log", asyn
     { holder: "lively", shardCount: 128, lag: 0 },
     { holder: "frozen", shardCount: 128, lag: 2 },
   ];
-  await rewrite(/cursors\?withLagMs=true/, "cursors", { consumers, lagMs: 20_000 });
+  await rewrite(/cursors\?withLagMs=true/, "cursors", {
+    consumers,
+    lagMs: 20_000,
+    movedAt: new Date(0),
+  });
   await stage.open("logs/trips?tab=cursors");
   await stage.shows("tbody", /Consumer behind[^]*lively\s+128 shards[^]*frozen\s+stuck/);
   await stage.expectFit(320, 900, 1100);
@@ -33,8 +37,18 @@ test("the consumer that holds its group back is marked, and so is its log", asyn
   await stage.shows("tbody", /^trips\s+Consumer behind/);
 });
 
+test("a cursor that has just moved is OK, however old its records are", async () => {
+  await stage.makeLog("archive", ["a"]);
+  await stage.send("PUT", "logs/archive/cursors/fresh", { offset: 0 });
+  // It stays fresh on a slow machine.
+  const movedAt = new Date(Date.now() + 600_000);
+  await rewrite(/cursors\?withLagMs=true/, "cursors", { lagMs: 86_400_000, movedAt });
+  await stage.open("logs/archive?tab=cursors");
+  await stage.shows("tbody", /^fresh\s+OK/);
+});
+
 test("the progress of a member that hasn't answered the leader is unknown", async () => {
-  await rewrite(/\/cluster$/, "members", { alive: false, matchIndex: 0, lag: 5000 });
+  await rewrite(/\/cluster$/, "members", { alive: false, matchIndex: null, lag: null });
   await stage.open("cluster");
   await stage.shows("#members tbody", /unreachable[^]*unknown\s+unknown/);
 });
