@@ -1,5 +1,5 @@
 /** The dashboard in a real browser: trouble looks like trouble. */
-import { onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 import { withOneNode } from "./fixture.js";
 import type { DashboardFixture } from "./fixture.js";
@@ -32,6 +32,7 @@ test("the consumer that holds its group back is marked, and so is its log", asyn
   });
   await stage.open("logs/trips?tab=cursors");
   await stage.shows("tbody", /Consumer behind[^]*lively\s+128 shards[^]*frozen\s+stuck/);
+  expect(await stage.button("Delete mileage").getAttribute("aria-disabled")).toBe("true");
   await stage.expectFit(320, 900, 1100);
   await stage.visit("");
   await stage.shows("tbody", /^trips\s+Consumer behind/);

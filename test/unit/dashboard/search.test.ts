@@ -67,8 +67,10 @@ test("drops erased matches, and reads only around them, and only after an erasur
     asked.push([from, to]);
     const messages = offsets
       .filter((offset) => offset >= from && offset < to)
-      .map((offset) => ({ offset, key: "k", message: "a", timestamp }));
-    return JSON.stringify({ messages, from, next: to, to });
+      .map((offset) => ({ offset, keyBytes: "/w==", message: "a", timestamp }));
+    // A page has room for one record.
+    const next = messages[1]?.offset ?? to;
+    return JSON.stringify({ messages: messages.slice(0, 1), from, next, to });
   };
   const none = async () => [];
   const search = new RecordSearch([log], criteria, read);
@@ -76,6 +78,9 @@ test("drops erased matches, and reads only around them, and only after an erasur
   asked.length = 0;
   await search.dropErased(async () => log, read, none);
   expect(asked).toEqual([]);
+  await search.dropErased(async () => ({ ...log, erasing: 1 }), read, none);
+  expect(search.matchCount).toBe(3);
+  asked.length = 0;
   offsets = [2, 20_000];
   await search.dropErased(async () => ({ ...log, erasing: 1 }), read, none);
   expect(asked.flat()).toEqual([1, 3, 20_000, 20_001]);
@@ -84,4 +89,7 @@ test("drops erased matches, and reads only around them, and only after an erasur
   offsets = [2];
   await search.dropErased(async () => ({ ...log, purgeCount: 1 }), read, none);
   expect(search.matches.map(({ record }) => record.offset)).toEqual([2]);
+  asked.length = 0;
+  await search.dropErased(async () => ({ ...log, purgeCount: 1 }), read, none);
+  expect(asked).toEqual([]);
 });

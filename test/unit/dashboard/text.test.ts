@@ -22,6 +22,7 @@ test.each([
   ["a\r\nb\r\n", "a\nb\n"],
   ["paid\rfree", "paid\\u000Dfree"],
   ["ad\u200dmin ad\u200cmin", "ad\\u200Dmin ad\\u200Cmin"],
+  ["a\u0308\u200d\u0308", "a\u0308\\u200D\u0308"],
   ["1\u200d2", "1\\u200D2"],
   ["😀\u200da", "😀\\u200Da"],
   ["ی\u200c\u200cخ", "ی\\u200C\\u200Cخ"],
@@ -43,4 +44,5 @@ test("a cut never ends inside an emoji, and never makes an escape", () => {
 
 test("a letter with endless accents is cut at the length", () => {
   expect(visible(`a${"\u0301".repeat(1000)}`, 300)).toHaveLength(300);
+  expect(visible(`a${"\u{1d167}".repeat(1000)}`, 300)).toHaveLength(299);
 });
