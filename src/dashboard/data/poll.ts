@@ -101,8 +101,8 @@ export function usePoll<Value>(
   interval: PollInterval = {},
 ): Polled<Value> {
   const [, draw] = useState({});
-  const held = useRef({ key, load, polled: {} as Polled<Value> });
-  if (held.current.key !== key) held.current = { key, load, polled: {} };
+  const held = useRef<{ key: string; polled: Polled<Value> }>({ key, polled: {} });
+  if (held.current.key !== key) held.current = { key, polled: {} };
   const state = Object.assign(held.current, { load });
   useEffect(() => {
     if (interval.isPaused === true) return undefined;
