@@ -12,13 +12,12 @@ import { PartitionNotice } from "../kafka/partition.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
 import { linkTo, pathOf } from "../data/address.js";
-import { readerConcerns, stuckConsumers, watched } from "../data/concerns.js";
+import { readerConcerns, stuckConsumers } from "../data/concerns.js";
 import type { RatedLog, WatchedCursor } from "../data/concerns.js";
 import { count, counted, zoneName } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import type { Polled, PollInterval, Round } from "../data/poll.js";
+import type { Polled } from "../data/poll.js";
 import { pageOf, visible } from "../data/record-text.js";
-import { request, requestChange, serverNow, unsent } from "../data/requests.js";
+import { request, requestChange, unsent } from "../data/requests.js";
 
 const openConsumersMax = 5;
 
@@ -74,16 +73,6 @@ export function CursorList(props: InLog & { readonly cursors: Polled<WatchedCurs
       />
     </>
   );
-}
-
-/** Polls the cursors of one log, or else of all. */
-export function useCursors(log?: string, interval?: PollInterval): Polled<WatchedCursor[]> {
-  const path = log === undefined ? ["cursors"] : ["logs", log, "cursors"];
-  const load = async (round: Round): Promise<WatchedCursor[]> => {
-    const cursors = await round.list<CursorDescription>(path, { withLagMs: "true" });
-    return cursors.map((cursor) => watched(cursor, serverNow()));
-  };
-  return usePoll(pathOf(path), load, interval);
 }
 
 /** The names of a cursor's consumers, for a filter. */

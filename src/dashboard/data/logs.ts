@@ -1,21 +1,24 @@
 /**
- * Fetches logs with their rates, and follows the records of one log.
+ * Fetches logs with their rates and cursors, and follows the records of one log.
  *
  * Requests for records carry the log's id. So if the log is deleted and another one gets its name,
  * the page never mixes their records.
  */
 import { webClock } from "../../client/core/web-system.js";
-import type { LogDescription } from "../../common/api/log-description.js";
+import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
 import { mayHaveHoles, startOfLast } from "../../common/api/record-count.js";
 import type { Offsets } from "../../common/api/record-count.js";
+import { erasesKey } from "../../common/api/cleaning/removal.js";
 import type { Erasure, ErasuresPage } from "../../common/api/cleaning/removal.js";
 import { pathOf } from "./address.js";
 import type { Parameters } from "./address.js";
-import type { RatedLog } from "./concerns.js";
-import type { Load, PollInterval, Round } from "./poll.js";
-import { pageOf, recordOf, withoutErased } from "./record-text.js";
-import type { RecordPage, ShownRecord } from "./record-text.js";
-import { Problem } from "./requests.js";
+import { watched } from "./concerns.js";
+import type { RatedLog, WatchedCursor } from "./concerns.js";
+import { usePoll } from "./poll.js";
+import type { Load, Polled, PollInterval, Round } from "./poll.js";
+import { pageOf, recordOf } from "./record-text.js";
+import type { RecordFilter, RecordPage, ShownRecord } from "./record-text.js";
+import { Problem, serverNow } from "./requests.js";
 import { rateOf, sumOf, withPoint } from "./samples.js";
 import type { Point } from "./samples.js";
 
@@ -45,6 +48,16 @@ export function rated(listed: readonly LogDescription[], before?: RatedLogs): Ra
   });
   const total = rateOf(0, elapsedMs) === null ? null : sumOf(logs, ({ rate }) => rate ?? 0);
   return { logs, points: withPoint(before?.points, { atMs, values: [total] }) };
+}
+
+/** Polls the cursors of one log, or else of all. */
+export function useCursors(log?: string, interval?: PollInterval): Polled<WatchedCursor[]> {
+  const path = log === undefined ? ["cursors"] : ["logs", log, "cursors"];
+  const load = async (round: Round): Promise<WatchedCursor[]> => {
+    const cursors = await round.list<CursorDescription>(path, { withLagMs: "true" });
+    return cursors.map((cursor) => watched(cursor, serverNow()));
+  };
+  return usePoll(pathOf(path), load, interval);
 }
 
 /** How often records that are on the screen are read again, so that erased ones leave it. */
@@ -134,6 +147,14 @@ export function neighboursOf(log: LogDescription, offset: number): Load<[number,
   };
 }
 
+/** The records whose keys no tombstone among `later` has erased. */
+function withoutErased(records: readonly ShownRecord[], later = records): ShownRecord[] {
+  const tombstones = later.filter(erasesKey);
+  const erases = (tombstone: ShownRecord, { offset, key, keyBytes }: ShownRecord): boolean =>
+    offset < tombstone.offset && key === tombstone.key && keyBytes === tombstone.keyBytes;
+  return records.filter((record) => !tombstones.some((tombstone) => erases(tombstone, record)));
+}
+
 /** The erasures of a log, from an offset on. Asking for them doesn't hurry them. */
 export async function erasuresOf(round: Round, log: LogDescription, start = 0): Promise<Erasure[]> {
   const all: Erasure[] = [];
@@ -147,16 +168,16 @@ export async function erasuresOf(round: Round, log: LogDescription, start = 0): 
 }
 
 /**
- * The tombstones of the newest pending erasures after an offset. The node may serve their records
- * for minutes. Without a leader or the `admin` permission, the page has to wait for that to end.
+ * Hides the records of the newest pending erasures after an offset. The node may serve them for
+ * minutes. Without a leader or the `admin` permission, the page has to wait for that to end.
  */
-export async function tombstonesAfter(
+export async function erasureFilter(
   round: Round,
   log: LogDescription,
   offset: number,
-): Promise<ShownRecord[]> {
+): Promise<RecordFilter> {
+  if (log.erasing === undefined) return (records) => records;
   const found: ShownRecord[] = [];
-  if (log.erasing === undefined) return found;
   try {
     const rights = await round.json<{ adminReason?: unknown }>(
       pathOf(["logs", log.name, "rights"]),
@@ -169,7 +190,7 @@ export async function tombstonesAfter(
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
   }
-  return found;
+  return (records) => withoutErased(records, found);
 }
 
 /** One record, which counts as removed as soon as its key is erased. */
@@ -177,7 +198,7 @@ export function recordAt(log: LogDescription, path: string): Load<ShownRecord> {
   return async (round) => {
     const record = recordOf(await round.text(path));
     const { offset, timestamp } = record;
-    const [kept] = withoutErased([record], await tombstonesAfter(round, log, offset));
+    const [kept] = (await erasureFilter(round, log, offset))([record]);
     return kept ?? { offset, timestamp, message: "", form: "null", isRemoved: true };
   };
 }
@@ -197,8 +218,8 @@ export function pageFrom(log: LogDescription, from: string, key: string): Load<R
   };
   return async (round) => {
     const page = await load(round);
-    const tombstones = await tombstonesAfter(round, log, page.records[0]?.offset ?? log.endOffset);
-    return { ...page, records: withoutErased(page.records, tombstones) };
+    const filter = await erasureFilter(round, log, page.records[0]?.offset ?? log.endOffset);
+    return { ...page, records: filter(page.records) };
   };
 }
 

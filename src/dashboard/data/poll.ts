@@ -94,7 +94,7 @@ export interface PollInterval {
   readonly isPaused?: boolean;
 }
 
-/** Polls with the newest `load` while the component is shown. If `key` changes, the old data are dropped. */
+/** Polls with the newest `load` while the component is shown. A new `key` drops the old data. */
 export function usePoll<Value>(
   key: string,
   load: Load<Value>,

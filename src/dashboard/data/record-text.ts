@@ -5,7 +5,6 @@
  * that change the direction of the following text, are shown as escapes, unless ordinary text needs
  * them. JSON stays as it was posted, because JSON.parse would round its numbers.
  */
-import { erasesKey } from "../../common/api/cleaning/removal.js";
 import { parseJson } from "../../common/text/parse-json.js";
 
 /** A header. Only Kafka's producers can write bytes or null, or repeat a name. */
@@ -47,6 +46,9 @@ export interface ShownRecord extends SentRecord {
   readonly form: "text" | "JSON" | "bytes" | "null";
 }
 
+/** Leaves out some records. */
+export type RecordFilter = (records: readonly ShownRecord[]) => readonly ShownRecord[];
+
 /** The tokens of a JSON text: strings, punctuation, and the other values. */
 const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]:,]|[^\s{}[\]:,"]+/g;
 
@@ -75,14 +77,6 @@ export function pageOf<Next = number>(text: string): RecordPage<Next> {
   const { messages, jobs, ...places } = parseJson(text) as Sent;
   const texts = messagesIn(text, 3);
   return { ...places, records: (messages ?? jobs ?? []).map((one, at) => shown(one, texts[at])) };
-}
-
-/** The records whose keys no tombstone among `later` has erased. */
-export function withoutErased(records: readonly ShownRecord[], later = records): ShownRecord[] {
-  const tombstones = later.filter(erasesKey);
-  const erases = (tombstone: ShownRecord, { offset, key, keyBytes }: ShownRecord): boolean =>
-    offset < tombstone.offset && key === tombstone.key && keyBytes === tombstone.keyBytes;
-  return records.filter((record) => !tombstones.some((tombstone) => erases(tombstone, record)));
 }
 
 function shown(record: SentRecord, json = ""): ShownRecord {

@@ -8,8 +8,8 @@
 import { partitionOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { mayHaveHoles } from "../../common/api/record-count.js";
-import { pageOf, recordTextsIn, withoutErased } from "./record-text.js";
-import type { ShownRecord } from "./record-text.js";
+import { pageOf, recordTextsIn } from "./record-text.js";
+import type { RecordFilter, ShownRecord } from "./record-text.js";
 import { sumOf } from "./samples.js";
 
 /** A search rests when it holds this much. */
@@ -115,7 +115,7 @@ export class RecordSearch {
   async dropErased(
     describe: (log: LogDescription) => Promise<LogDescription>,
     read: Read,
-    tombstonesAfter: (log: LogDescription, offset: number) => Promise<ShownRecord[]>,
+    erasureFilter: (log: LogDescription, offset: number) => Promise<RecordFilter>,
   ): Promise<void> {
     const keyed = this.matches.filter(
       ({ record }) => (record.key ?? record.keyBytes) !== undefined,
@@ -126,11 +126,11 @@ export class RecordSearch {
       if (erasing === undefined && purgeCount === this.#purgeCounts.get(log)) continue;
       const own = keyed.filter((match) => match.log === log);
       const gone = new Map(own.map((match) => [match.record.offset, match]));
-      const tombstones = await tombstonesAfter(current, own[0]?.record.offset ?? 0);
+      const filter = await erasureFilter(current, own[0]?.record.offset ?? 0);
       for (const { start, end } of stretchesOf([...gone.keys()])) {
         for (let from = start; from < end;) {
           const { records, next } = pageOf(await this.#page({ log, from, to: end }, read));
-          for (const { offset } of withoutErased(records, tombstones)) gone.delete(offset);
+          for (const { offset } of filter(records)) gone.delete(offset);
           from = next ?? end;
         }
       }

@@ -26,11 +26,11 @@ import {
 } from "../components/basics.js";
 import { List, Table } from "../components/table.js";
 import type { Column } from "../components/table.js";
-import { useCursors } from "../cursors/cursors.js";
 import { address, linkTo } from "../data/address.js";
 import { groupConcerns, topicRates, withLagMs } from "../data/concerns.js";
 import type { RatedLog } from "../data/concerns.js";
 import { count, counted, known, zoneName } from "../data/format.js";
+import { useCursors } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";

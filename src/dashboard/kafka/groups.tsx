@@ -10,7 +10,7 @@ import { Chip, Concerns, Heading, Lag, LoadStatus } from "../components/basics.j
 import { isLoading } from "../components/stable-layout.js";
 import { List } from "../components/table.js";
 import type { Column } from "../components/table.js";
-import { Holders, holdersOf, useCursors } from "../cursors/cursors.js";
+import { Holders, holdersOf } from "../cursors/cursors.js";
 import { linkTo } from "../data/address.js";
 import {
   groupConcerns,
@@ -21,6 +21,7 @@ import {
 } from "../data/concerns.js";
 import type { Concern, RatedLog, WatchedCursor } from "../data/concerns.js";
 import { count, counted } from "../data/format.js";
+import { useCursors } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";

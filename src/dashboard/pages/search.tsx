@@ -15,7 +15,7 @@ import { paged, Table } from "../components/table.js";
 import type { Column } from "../components/table.js";
 import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count, counted, fullTime, offsetOf, zoneName } from "../data/format.js";
-import { recordsPath, requestBytes, rereadMs, tombstonesAfter } from "../data/logs.js";
+import { erasureFilter, recordsPath, requestBytes, rereadMs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Round } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
@@ -270,7 +270,7 @@ async function dropErased(search: RecordSearch, round: Round): Promise<void> {
       round.bytes += requestBytes;
       return round.text(recordsPath(log, parameters));
     },
-    async (log, offset) => tombstonesAfter(round, log, offset),
+    async (log, offset) => erasureFilter(round, log, offset),
   );
 }
 

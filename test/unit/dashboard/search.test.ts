@@ -1,6 +1,7 @@
 /** The dashboard's search on pages that are hard to get from a real node. */
 import { expect, test } from "vitest";
 
+import type { RecordFilter } from "../../../src/dashboard/data/record-text.js";
 import { RecordSearch } from "../../../src/dashboard/data/search.js";
 
 const sizes = { startOffset: 0, endOffset: 30_000, bytes: 0, retentionBytes: 0, retentionMs: 0 };
@@ -72,7 +73,7 @@ test("drops erased matches, and reads only around them, and only after an erasur
     const next = messages[1]?.offset ?? to;
     return JSON.stringify({ messages: messages.slice(0, 1), from, next, to });
   };
-  const none = async () => [];
+  const none = async (): Promise<RecordFilter> => (records) => records;
   const search = new RecordSearch([log], criteria, read);
   await search.run(signal, () => undefined);
   asked.length = 0;
