@@ -8,9 +8,9 @@
 import { createServer } from "node:net";
 import type { Server } from "node:net";
 
-const firstPort = 32_000;
+const firstPort = 20_000;
 const blockLength = 50;
-const blockCount = 12;
+const blockCount = 250;
 
 /** The ports of this process's newest block that haven't been handed out. */
 let spare: number[] = [];
