@@ -75,7 +75,8 @@ const states: Readonly<Record<string, (client: Client) => Promise<void>>> = {
     const records = client.consume();
     await records.next();
     note(drain(client));
-    note(records.next().then(async () => records.next()));
+    // By then, the client is closed, and most of the records are still unread.
+    note(pause(0).then(async () => records.next()));
   },
   told: async (client) => {
     await client.produce("a");

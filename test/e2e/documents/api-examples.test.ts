@@ -47,6 +47,7 @@ test.for(examples)("the example of $heading works", async ({ code }) => {
   const log = client.log("orders", { create: { keys: true } });
   await log.produce("placed", { key: "order-7" });
   const queue = log.queue("packers", { create: true });
+  await queue.status();
   const printed: string[] = [];
   const errors: unknown[] = [];
   const console = {

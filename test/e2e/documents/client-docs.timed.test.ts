@@ -59,6 +59,8 @@ describe("what each call does without a quorum", () => {
   let few: TestCluster;
   let client: proglog.Client;
   let http: HttpClient;
+  /** A record of a cursor from each client, taken while there was a quorum. */
+  let taken: Readonly<Record<"client" | "http", { commit(): Promise<unknown> }>>;
 
   beforeAll(async () => {
     few = await TestCluster.start({ nodeCount: 3 });
@@ -67,6 +69,10 @@ describe("what each call does without a quorum", () => {
     http = new HttpClient({ servers: few.nodes.map(({ httpUrl }) => httpUrl), ...limits });
     await client.produceBatch(Array.from({ length: recordCount }, (_, nth) => `record ${nth}`));
     await client.log("named", { create: true }).produce("kept");
+    taken = {
+      client: await firstOf(client.consume({ cursor: "client", exclusive: false })),
+      http: await firstOf(http.consume({ cursor: "http", exclusive: false })),
+    };
     await few.untilLevel();
     const [survivor, ...others] = few.nodes;
     await Promise.all(others.map(async (node) => node.kill9()));
@@ -81,6 +87,11 @@ describe("what each call does without a quorum", () => {
     void http.close();
     await few.close();
   });
+
+  async function firstOf<Item>(records: AsyncIterable<Item>): Promise<Item> {
+    for await (const record of records) return record;
+    return expect.unreachable("the log has records");
+  }
 
   async function countOf(records: AsyncIterable<unknown>): Promise<number> {
     let count = 0;
@@ -99,6 +110,7 @@ describe("what each call does without a quorum", () => {
       async () => client.producer().produce("late"),
       async () => client.producer({ id: "late" }).produce("late", { sequence: 1 }),
     ],
+    "a record's `commit()`": [async () => taken.client.commit()],
     "`consume({ follow: true })`": [async () => countOf(client.consume({ follow: true }))],
     "`consume()`": [async () => countOf(client.consume())],
     "`consume` from `latest`, `-n` or a `Date`": [
@@ -150,6 +162,7 @@ describe("what each call does without a quorum", () => {
         await new HttpClient({ servers, deliveryTimeoutMs: timeoutMs }).produce("late");
       },
     ],
+    "a record's `commit()`": [async () => taken.http.commit()],
     "`consume({ follow: true })`": [async () => countOf(http.consume({ follow: true }))],
     "`consume()`": [async () => countOf(http.consume())],
     "`consume` from `latest`, `-n` or a `Date`": [
