@@ -230,7 +230,10 @@ export class Faults {
     // Don't count on the victim if its disk has other faults. The victim may fail to start, and is
     // then replaced.
     const spoiled = this.#spoilsDisks ? this.#victim : undefined;
-    const others = nodes.filter((other) => other !== node && other !== spoiled);
+    // A removal whose outcome was unknown can take effect much later, and wipe that node's copy.
+    const others = nodes.filter(
+      (other) => other !== node && other !== spoiled && !this.#removals.has(other.id),
+    );
     const isKept = others.some((other) =>
       this.#sealedOn(other).some((segment) => segment.path === path && segment.isWhole),
     );
