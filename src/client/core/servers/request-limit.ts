@@ -7,9 +7,10 @@
  * free. So those that wait for a slow bucket always leave places for other kinds.
  *
  * Reads of keys come in large bursts and are quick, so they have a lower limit, which saves
- * connections. A slow one may wait for the bucket, and stops counting against that limit. A browser
- * queues the requests beyond its six connections, and the client would take that wait for a silent
- * server. So there, all reads of keys are one kind, which has six places.
+ * connections. A slow one may wait for the bucket, so it stops counting against that limit, unless
+ * a server says that it's busy. A browser queues the requests beyond its six connections, and the
+ * client would take that wait for a silent server. So there, all reads of keys are one kind, which
+ * has six places.
  *
  * Invariants: requests of one kind start in order, and the kinds take turns.
  */
@@ -17,10 +18,11 @@ import { onAbort } from "../../../common/abort.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
+import type { Health } from "./health.js";
 
 export const requestsMax = 384;
 
-/** The limits for reads of keys: in all, and of one log. A read counts for `quickMs` at most. */
+/** The limits for reads of keys: in all, and of one log. A read is slow after `quickMs`. */
 const keyReads = { kind: "keys", requestsMax: 100, ofLogMax: 64, quickMs: 400 };
 const inBrowser = { kind: "browser", requestsMax: 6 };
 
@@ -41,6 +43,7 @@ interface Wait {
 
 export class RequestLimit {
   readonly #clock: Clock;
+  readonly #health: Pick<Health, "isAnyBusy">;
   #freeCount = requestsMax;
   readonly #openCounts = new Map<string, number>();
   /** The reads of keys that count against their limit: by kind, and in all. */
@@ -49,8 +52,9 @@ export class RequestLimit {
   /** The functions that start the waiting requests, by kind. Their callers bound their number. */
   readonly #waiting = new Map<string, Set<() => void>>();
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, health: Pick<Health, "isAnyBusy">) {
     this.#clock = clock;
+    this.#health = health;
   }
 
   /** Takes a place if that needs no wait. The caller then calls `hold` or `give`. */
@@ -86,11 +90,15 @@ export class RequestLimit {
   hold(kind: string): () => void {
     let isQuick = isKeyRead(kind);
     const slowDown = (): void => {
+      if (this.#health.isAnyBusy) {
+        timer = this.#clock.setTimer(keyReads.quickMs, slowDown);
+        return;
+      }
       isQuick = false;
       this.#countQuick(kind, -1);
       this.#startWaiting();
     };
-    const timer = isQuick ? this.#clock.setTimer(keyReads.quickMs, slowDown) : undefined;
+    let timer = isQuick ? this.#clock.setTimer(keyReads.quickMs, slowDown) : undefined;
     return () => {
       timer?.cancel();
       this.give(kind, isQuick);

@@ -50,7 +50,7 @@ export class Requests {
   constructor(servers: Servers, tokens: Pick<TokenSource, "isAwaited"> | undefined) {
     this.#servers = servers;
     this.#tokens = tokens;
-    this.limit = new RequestLimit(servers.clock);
+    this.limit = new RequestLimit(servers.clock, servers.health);
   }
 
   /** @throws ProglogError `unavailable` if there is no answer in time; what `send` throws. */

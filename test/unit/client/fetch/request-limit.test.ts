@@ -7,7 +7,7 @@ import { ManualClock, turns } from "../manual-clock.js";
 
 function start() {
   const clock = new ManualClock();
-  const limit = new RequestLimit(clock);
+  const limit = new RequestLimit(clock, { isAnyBusy: false });
   const started: string[] = [];
   const errors: unknown[] = [];
   const send = async (kind: string, count: number, signal = new AbortController().signal) => {

@@ -4,13 +4,14 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { manualHttp } from "../manual-http.js";
 
 /** Starts reads of keys that never get an answer. @returns The paths of their requests. */
-function start() {
+function start(headers: Record<string, string> = {}) {
   const paths: string[] = [];
   const { client, clock } = manualHttp({
     servers: ["http://a.test"],
     fetch: async (url) => {
       const { pathname, searchParams } = new URL(url as string);
-      if (!searchParams.has("key")) return Response.json({}, { headers: { "x-proglog-log": "1" } });
+      if (!searchParams.has("key"))
+        return Response.json({}, { headers: { "x-proglog-log": "1", ...headers } });
       paths.push(pathname);
       return new Promise<never>(() => undefined);
     },
@@ -62,4 +63,67 @@ test("slow reads make way for others, but have a bound, and delay no other log",
   void read("b", 1);
   await clock.advance(100);
   expect(paths.slice(256)).toEqual(["/logs/b/data"]);
+});
+
+test("slow reads keep their places while a node says that it's busy", async () => {
+  const { clock, read, paths } = start({ "x-proglog-busy": "1" });
+  void read("a", 1000, 60_000);
+  await clock.advance(1);
+  await clock.advance(450);
+  expect(paths).toHaveLength(64);
+});
+
+test("the read of a long history keeps its place until its last record", async () => {
+  const bodies: ReadableStreamDefaultController<Uint8Array>[] = [];
+  const line = JSON.stringify({ offset: 0, message: "a", timestamp: new Date(0).toISOString() });
+  const { client, clock } = manualHttp({
+    servers: ["http://a.test"],
+    fetch: async (url) => {
+      if (!new URL(url as string).searchParams.has("key"))
+        return Response.json({}, { headers: { "x-proglog-log": "1" } });
+      const body = new ReadableStream<Uint8Array>({
+        start: (controller) => {
+          bodies.push(controller);
+          controller.enqueue(new TextEncoder().encode(`${line}\n`));
+        },
+      });
+      return new Response(body, { headers: { "content-type": "application/x-ndjson" } });
+    },
+  });
+  const log = client.log("a");
+  const reads = Array.from({ length: 100 }, (_, nth) => log.stream(`k${nth}`).read());
+  for (const read of reads) read.catch(() => undefined);
+  for (let step = 0; step < 10; step += 1) await clock.advance(10);
+  expect(bodies).toHaveLength(64);
+  bodies[0]?.close();
+  for (let step = 0; step < 10; step += 1) await clock.advance(10);
+  expect(bodies).toHaveLength(65);
+});
+
+test("a burst of histories that times out doesn't open a connection for each", async () => {
+  let count = 0;
+  const { client, clock } = manualHttp({
+    servers: ["http://a.test"],
+    fetch: async (url, init) => {
+      if (!new URL(url as string).searchParams.has("key"))
+        return Response.json({}, { headers: { "x-proglog-log": "1" } });
+      count += 1;
+      return new Promise<never>((_resolve, reject) => {
+        init?.signal?.addEventListener("abort", () => reject(new Error("aborted")));
+      });
+    },
+  });
+  const log = client.log("a");
+  // Each read times out a little later than the one before.
+  const reads = Array.from({ length: 250 }, async (_, nth) =>
+    log
+      .stream(`k${nth}`)
+      .read({ timeoutMs: 100 + nth })
+      .catch((error: unknown) => error),
+  );
+  for (let step = 0; step < 360; step += 1) await clock.advance(1);
+  expect(count).toBeLessThan(200);
+  for (let step = 0; step < 40; step += 1) await clock.advance(10);
+  for (const error of await Promise.all(reads))
+    expect(error).toMatchObject({ code: "unavailable" });
 });
