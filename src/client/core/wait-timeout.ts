@@ -25,7 +25,6 @@ export class ConsumerTimeout {
   /** The offset that the consumer waits for, if it waits. */
   #next: number | undefined;
   #isPaused = false;
-  #wasExtended = false;
   /** Why the log couldn't be read since the last record. */
   #reason: ProglogError | undefined;
   readonly #onFull: ((error: ProglogError) => void) | undefined;
@@ -71,14 +70,6 @@ export class ConsumerTimeout {
   resume(): void {
     this.#isPaused = false;
     if (this.#next !== undefined) this.start(this.#next);
-  }
-
-  /** Starts the wait again, but only once, so that it stays bounded. */
-  extend(): void {
-    if (this.#wasExtended || this.#isPaused) return;
-    this.#wasExtended = true;
-    this.pause();
-    this.resume();
   }
 
   /**

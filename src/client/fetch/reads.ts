@@ -84,22 +84,13 @@ export class HttpReads implements ReadSource<LineBatch> {
    * Counts a stream without `follow` among the client's open requests. If the program decides how
    * long it stays open, it counts only until its first data.
    */
-  async prepare({
-    signal,
-    follow,
-    match,
-    isCollected,
-    limit: timeout,
-  }: Range): Promise<OpenStream<LineBatch>> {
+  async prepare({ signal, follow, match, isCollected }: Range): Promise<OpenStream<LineBatch>> {
     const { transport, log } = this.parts;
     const places = transport.requests.limit;
     const kind = kindOf("GET", this.#path({ ...match, shards: undefined }));
-    if (!follow && !places.tryTake(kind)) {
-      await places.take(kind, { signal, deadlineMs: Infinity, outcome: null });
-      // Otherwise each read of a burst that times out would open a connection at its last moment.
-      if (isCollected) timeout.extend();
-    }
-    const place = follow ? undefined : { release: places.hold(kind), isKept: isCollected === true };
+    if (!follow) await places.take(kind, { signal, deadlineMs: Infinity, outcome: null });
+    const isKept = isCollected === true;
+    const place = follow ? undefined : { release: places.hold(kind), isKept };
     return (server, offset, range) => {
       const { consistency, purgeCount, limit } = range;
       const from = offset === 0 && findsOwnStart(range) ? "earliest" : offset;

@@ -12,6 +12,9 @@
  * client would take that wait for a silent server. So there, all reads of keys are one kind, which
  * has six places.
  *
+ * A request that is given up loses its connection. The calls of a burst time out one after another,
+ * so each would open a connection at its last moment. A place therefore rests before it passes on.
+ *
  * Invariants: requests of one kind start in order, and the kinds take turns.
  */
 import { onAbort } from "../../../common/abort.js";
@@ -24,6 +27,7 @@ export const requestsMax = 384;
 
 /** The limits for reads of keys: in all, and of one log. A read is slow after `quickMs`. */
 const keyReads = { kind: "keys", requestsMax: 100, ofLogMax: 64, quickMs: 400 };
+const restMs = 100;
 const inBrowser = { kind: "browser", requestsMax: 6 };
 
 /** A request's method, and its path without the query. */
@@ -87,7 +91,7 @@ export class RequestLimit {
   }
 
   /** Uses a place that was taken. @returns The function that returns it. */
-  hold(kind: string): () => void {
+  hold(kind: string): (isGivenUp: boolean) => void {
     let isQuick = isKeyRead(kind);
     const slowDown = (): void => {
       if (this.#health.isAnyBusy) {
@@ -99,9 +103,11 @@ export class RequestLimit {
       this.#startWaiting();
     };
     let timer = isQuick ? this.#clock.setTimer(keyReads.quickMs, slowDown) : undefined;
-    return () => {
+    return (isGivenUp) => {
       timer?.cancel();
-      this.give(kind, isQuick);
+      const give = (): void => this.give(kind, isQuick);
+      if (isGivenUp && this.#waiting.has(kind)) this.#clock.setTimer(restMs, give);
+      else give();
     };
   }
 

@@ -108,7 +108,7 @@ export class Requests {
     } finally {
       watch.close();
       timer.cancel();
-      release?.();
+      release?.(request.signal.aborted);
       if (isStream !== true) {
         forget();
         request.abort(requestEnded);

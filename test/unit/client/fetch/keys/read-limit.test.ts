@@ -1,6 +1,7 @@
 /** How many reads of keys an `HttpClient` has in flight, and how long the others wait. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
+import type { HttpLog } from "../../../../../src/client/fetch/log.js";
 import { manualHttp } from "../manual-http.js";
 
 /** Starts reads of keys that never get an answer. @returns The paths of their requests. */
@@ -100,30 +101,39 @@ test("the read of a long history keeps its place until its last record", async (
   expect(bodies).toHaveLength(65);
 });
 
-test("a burst of histories that times out doesn't open a connection for each", async () => {
-  let count = 0;
-  const { client, clock } = manualHttp({
-    servers: ["http://a.test"],
-    fetch: async (url, init) => {
-      if (!new URL(url as string).searchParams.has("key"))
-        return Response.json({}, { headers: { "x-proglog-log": "1" } });
-      count += 1;
-      return new Promise<never>((_resolve, reject) => {
-        init?.signal?.addEventListener("abort", () => reject(new Error("aborted")));
-      });
-    },
-  });
-  const log = client.log("a");
-  // Each read times out a little later than the one before.
-  const reads = Array.from({ length: 250 }, async (_, nth) =>
-    log
-      .stream(`k${nth}`)
-      .read({ timeoutMs: 100 + nth })
-      .catch((error: unknown) => error),
-  );
-  for (let step = 0; step < 360; step += 1) await clock.advance(1);
-  expect(count).toBeLessThan(200);
-  for (let step = 0; step < 40; step += 1) await clock.advance(10);
-  for (const error of await Promise.all(reads))
-    expect(error).toMatchObject({ code: "unavailable" });
-});
+test.each([
+  ["read()", (log, timeoutMs) => log.stream(`k${timeoutMs}`).read({ timeoutMs }), 64],
+  ["last()", (log, timeoutMs) => log.stream(`k${timeoutMs}`).last({ timeoutMs }), 64],
+  ["consume()", (log, timeoutMs) => log.consume({ from: 0, timeoutMs }).next(), 256],
+] satisfies [string, (log: HttpLog, timeoutMs: number) => Promise<unknown>, number][])(
+  "a burst of %s that times out doesn't open a connection for each call",
+  async (_name, read, places) => {
+    let count = 0;
+    const { client, clock } = manualHttp({
+      servers: ["http://a.test"],
+      fetch: async (url, init) => {
+        const { pathname, searchParams } = new URL(url as string);
+        if (!pathname.endsWith("/data") || searchParams.get("from") === "latest")
+          return Response.json({}, { headers: { "x-proglog-log": "1" } });
+        count += 1;
+        return new Promise<never>((_resolve, reject) => {
+          init?.signal?.addEventListener("abort", () => reject(new Error("aborted")));
+        });
+      },
+    });
+    const log = client.log("a");
+    // The calls time out one after another, within 90 ms.
+    const reads = Array.from({ length: 900 }, async (_, nth) =>
+      read(log, 200 + Math.floor(nth / 10)).catch((error: unknown) => error),
+    );
+    for (let step = 0; step < 400; step += 1) await clock.advance(1);
+    expect(count).toBe(places);
+    for (const error of await Promise.all(reads))
+      expect(error).toMatchObject({ code: "unavailable" });
+
+    // All places are free again.
+    for (let nth = 0; nth < 900; nth += 1) read(log, 200).catch(() => undefined);
+    await clock.advance(1);
+    expect(count).toBe(2 * places);
+  },
+);
