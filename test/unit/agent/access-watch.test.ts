@@ -1,7 +1,9 @@
 /** Reading the access file again, and reading the keys of its issuers. */
+import dns from "node:dns/promises";
 import { once } from "node:events";
 import { mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { syncBuiltinESMExports } from "node:module";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,9 +19,6 @@ import { explainAccess } from "../../../src/service/explain/access-findings.js";
 import { newKey, startProvider } from "../../support/security/provider.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
 import { ManualClock } from "../client/manual-clock.js";
-
-// As on a machine whose only way out is a proxy, and whose name server is silent.
-vi.mock("node:dns/promises", () => ({ lookup: async () => new Promise(() => undefined) }));
 
 const { tokens } = accessContent;
 const added = { name: "added", right: "read", token: "an-added-token-for-tests" };
@@ -124,6 +123,13 @@ test("a provider can't redirect, flood or hold up a server", async () => {
 });
 
 test("a key set is fetched through HTTPS_PROXY, whose password stays out of errors", async () => {
+  // The name server is silent. `vi.mock` would outlast this file in a process that others share.
+  const lookup = vi.spyOn(dns, "lookup").mockReturnValue(new Promise(() => undefined));
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    lookup.mockRestore();
+    syncBuiltinESMExports();
+  });
   const asked: unknown[] = [];
   const proxy = createServer().on("connect", ({ url }, socket) => {
     asked.push(url);
@@ -143,4 +149,5 @@ test("a key set is fetched through HTTPS_PROXY, whose password stays out of erro
   expect(failure).toContain("The proxy answered 407");
   expect(failure).not.toContain("private");
   expect(asked).toEqual(["login.invalid:443"]);
+  expect(lookup).toHaveBeenCalledOnce();
 });
