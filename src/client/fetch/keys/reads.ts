@@ -27,9 +27,10 @@ export async function readKey(
   { key, last }: KeyReadRequest,
   limits: Deadline,
 ): Promise<First | undefined> {
-  if (last === undefined) return undefined;
   const { log } = reads.parts;
+  // Each consumer of a burst would look up the log by itself.
   await log.findForRead(limits, "linearizable", "loop");
+  if (last === undefined) return undefined;
   const query = new URLSearchParams({ from: "earliest", key, last: `${last}` });
   let hasBegun = false as boolean;
   try {

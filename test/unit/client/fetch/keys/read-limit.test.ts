@@ -74,6 +74,26 @@ test("slow reads keep their places while a node says that it's busy", async () =
   expect(paths).toHaveLength(64);
 });
 
+test.each(["read", "last", "history"] as const)(
+  "a new client's burst of %s() looks up the log once",
+  async (call) => {
+    const paths: string[] = [];
+    const { client, clock } = manualHttp({
+      servers: ["http://a.test"],
+      fetch: async (url) => {
+        const { pathname, search } = new URL(url as string);
+        if (!pathname.startsWith("/logs")) return Response.json({});
+        paths.push(search);
+        return new Promise<never>(() => undefined);
+      },
+    });
+    const stream = client.log("a").stream("k");
+    for (let nth = 0; nth < 500; nth += 1) stream[call]().catch(() => undefined);
+    for (let step = 0; step < 30; step += 1) await clock.advance(10);
+    expect(paths).toEqual([expect.stringContaining("from=latest")]);
+  },
+);
+
 test("the read of a long history keeps its place until its last record", async () => {
   const bodies: ReadableStreamDefaultController<Uint8Array>[] = [];
   const line = JSON.stringify({ offset: 0, message: "a", timestamp: new Date(0).toISOString() });
