@@ -93,17 +93,8 @@ async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
   if (isJson) refuseQuery(exchange.query);
   const body = new Body(exchange, isJson ? options.bodyBytesMax : options.recordBytesMax);
   await body.receive();
-  function* parse(): Steps<ParsedAppend> {
-    if (isJson) return yield* parseJsonAppend(body.bytes, key, options);
-    if (contentType === undefined && body.bytes.length === 0) {
-      throw invalid(
-        "There is nothing to append, because the request has no body and no Content-Type.",
-      );
-    }
-    const { query } = exchange;
-    if (mayBeEnvelope(body.bytes, contentType)) yield* refuseEnvelope(body.bytes, query);
-    return parseRawAppend(body.bytes, { query, idempotencyKey: key }, options);
-  }
+  const parse = (): Steps<ParsedAppend> =>
+    isJson ? parseJsonAppend(body.bytes, key, options) : parseRaw(exchange, body.bytes, key);
   try {
     const isLong =
       body.bytes.length > smallBodyBytes && (isJson || mayBeEnvelope(body.bytes, contentType));
@@ -112,4 +103,21 @@ async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
   } finally {
     body.release();
   }
+}
+
+/** Not a closure, because V8 makes a prototype for each, which adds a fifth to a request's cost. */
+function* parseRaw(
+  exchange: Exchange,
+  bytes: Buffer,
+  key: string | undefined,
+): Steps<ParsedAppend> {
+  const { query, request, host } = exchange;
+  const contentType = request.headers["content-type"];
+  if (contentType === undefined && bytes.length === 0) {
+    throw invalid(
+      "There is nothing to append, because the request has no body and no Content-Type.",
+    );
+  }
+  if (mayBeEnvelope(bytes, contentType)) yield* refuseEnvelope(bytes, query);
+  return parseRawAppend(bytes, { query, idempotencyKey: key }, host.options);
 }
