@@ -108,7 +108,9 @@ export class Upgrade {
     const { simulation } = this.#world;
     while (!this.#isOver && this.raise.applied < formatVersionMax) {
       await program.insist(async (client) => {
-        if (this.#isOver) return;
+        // A change would raise the format too, and hide whether a leader does that by itself.
+        const isEarly = this.plan.staysFull && this.raise.applied < formatVersionMin;
+        if (this.#isOver || isEarly) return;
         await (isByLapse ? this.#abandonClaim() : deleteQueue(client));
       });
       await new Promise<void>((resolve) => void simulation.schedule(retryMs, resolve));
