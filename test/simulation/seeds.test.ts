@@ -83,7 +83,8 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...diverse(first(200, "core"), 45),
     ...diverse(first(40, "damage"), 14),
     ...first(8, "alone"),
-    ...first(40, "late"),
+    // Only about one seed in ten reaches each of the rarest pairs of an event and a role.
+    ...first(80, "late"),
     ...diverse(first(30, "logs"), 8),
     ...first(15, "model"),
     ...first(10, "queues"),
